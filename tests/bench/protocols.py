@@ -9,7 +9,7 @@ import argparse
 import json
 from pathlib import Path
 
-from tuned import compare, tune_and_compare
+from tuned import TUNED_COLUMNS, compare, tune_and_compare
 
 NEVER_WAITS = {"gosgd", "gosgd-rr", "update-gossip"}
 NEVER_WAITS_COLOR, WAITS_COLOR, NO_WINNER_COLOR = "#bcd9f5", "#f8d3a8", "#e9e9e9"
@@ -19,7 +19,8 @@ PROTOCOLS = ["gosgd", "update-gossip", "allreduce", "local-sgd", "diloco", "spar
 STRAGGLER = ["workers.speed=[0.25,1,1,1,1,1,1,1]"]
 DATA = {"IID": ["evaluation.every_s=0.05"],
         "non-IID": ["evaluation.every_s=0.1", 'dataset.partition={"kind":"dirichlet","alpha":0.1}']}
-LATENCIES_MS = [1, 30, 100]
+LINKS = {**{f"{latency} ms": [f"network.latency_ms={latency}"] for latency in (1, 30, 100)},
+         "30 ms, 1 % packet loss": ["network.latency_ms=30", "network.packet_loss=0.01"]}
 WORKERS = {"": [], ", straggler": STRAGGLER}
 
 SEARCH_STARTS = {"allreduce": {"learning_rate": 0.2},
@@ -40,7 +41,7 @@ CONDITIONS = {
     "non-IID, 30 ms": WAN,
     "non-IID, 100 ms": [*WAN, "network.latency_ms=100"],
     "non-IID, straggler": STRAGGLER,
-    "non-IID, 30 ms, 30 % loss": [*WAN, "network.loss=0.3"],
+    "non-IID, 30 ms, 1 % packet loss": [*WAN, "network.packet_loss=0.01"],
     "non-IID, 30 ms, cut in two for 1 s": [*WAN, 'faults=[{"at_s":1,"for_s":1,"kind":"partition","groups":[[0,1,2,3]]}]', *TIMEOUTS],
     "IID, 30 ms": WAN + IID,
     "IID, straggler": STRAGGLER + IID,
@@ -81,7 +82,7 @@ def judge_camps(cli, result, folder):
 
 
 def tuned_settings(variant):
-    return " / ".join(f"{variant[key]:g}" for key in ("learning_rate", "exchange_rate") if variant[key] is not None)
+    return " / ".join(f"{variant[key]:g}" for key in TUNED_COLUMNS if variant[key] is not None)
 
 
 def draw_cell(panel, x, y, result):
@@ -99,14 +100,14 @@ def draw_cell(panel, x, y, result):
 def draw(rows, path):
     import matplotlib.pyplot as plt
     from matplotlib.patches import Patch
-    figure, panels = plt.subplots(1, 2, figsize=(12, 4), sharey=True, layout="constrained")
+    figure, panels = plt.subplots(1, 2, figsize=(15, 4), sharey=True, layout="constrained")
     for panel, suffix, title in zip(panels, WORKERS, ["Equal workers", "One worker at a quarter of the speed"]):
-        panel.set(title=title, xlabel="Latency", xlim=(-0.5, 2.5), ylim=(-0.5, 1.5), frame_on=False)
-        panel.set_xticks(range(len(LATENCIES_MS)), [f"{latency} ms" for latency in LATENCIES_MS])
+        panel.set(title=title, xlabel="Latency", xlim=(-0.5, len(LINKS) - 0.5), ylim=(-0.5, 1.5), frame_on=False)
+        panel.set_xticks(range(len(LINKS)), [link.replace(", ", "\n") for link in LINKS])
         panel.set_yticks(range(len(DATA)), list(DATA))
-        for x, latency in enumerate(LATENCIES_MS):
+        for x, link in enumerate(LINKS):
             for y, data in enumerate(DATA):
-                draw_cell(panel, x, y, rows[f"{data}, {latency} ms{suffix}"])
+                draw_cell(panel, x, y, rows[f"{data}, {link}{suffix}"])
     keys = {NEVER_WAITS_COLOR: "The winner never waits", WAITS_COLOR: "The winner waits", NO_WINNER_COLOR: "No clear winner"}
     figure.legend(handles=[Patch(color=color, label=label) for color, label in keys.items()], loc="outside lower center", ncols=3,
                   frameon=False)
@@ -116,12 +117,11 @@ def draw(rows, path):
 def time_to_target(cli, out):
     rows = {}
     for data, skew in DATA.items():
-        for latency in LATENCIES_MS:
+        for link, network in LINKS.items():
             for suffix, speeds in WORKERS.items():
                 folder = out / f"time-to-target-{len(rows)}"
-                result = tune_and_compare(cli, SCENARIO, [*skew, f"network.latency_ms={latency}", *speeds],
-                                          {name: {} for name in PROTOCOLS}, folder)
-                rows[f"{data}, {latency} ms{suffix}"] = judge_camps(cli, result, folder)
+                result = tune_and_compare(cli, SCENARIO, [*skew, *network, *speeds], {name: {} for name in PROTOCOLS}, folder)
+                rows[f"{data}, {link}{suffix}"] = judge_camps(cli, result, folder)
     print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.2f} ± {a['time_to_target_s_high'] - seconds(a):.2f}"), True)
     print_table(rows, lambda a: to_target(a, lambda: f"{a['bytes_to_target'] / 1e6:.0f}") + f" ({100 * a['waited_share']:.0f} %)")
     print_table(rows, tuned_settings)
@@ -131,8 +131,7 @@ def time_to_target(cli, out):
 def accuracy_at_equal_time(cli, out):
     rows = {}
     for condition, settings in CONDITIONS.items():
-        rows[condition] = tune_and_compare(cli, "uneven-data", EQUAL_TIME + settings, EQUAL_TIME_PROTOCOLS, out / f"equal-time-{len(rows)}",
-                                           with_diagonal=["local-sgd", "diloco"])
+        rows[condition] = tune_and_compare(cli, "uneven-data", EQUAL_TIME + settings, EQUAL_TIME_PROTOCOLS, out / f"equal-time-{len(rows)}")
     print_table(rows, lambda a: f"{100 * a['score']:.1f} ({a['bytes_sent'] / 1e6:.0f})", True)
     print_table(rows, tuned_settings)
 

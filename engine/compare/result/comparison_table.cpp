@@ -52,13 +52,12 @@ void addEstimateColumns(Json& row, const std::string& name, const std::optional<
 /// Adds the columns of a comparison with a larger model to \p row.
 void addPaceColumns(Json& row, const VariantResult& result)
 {
-    const auto cellOf = [](const std::optional<double>& value) { return value ? Json(*value) : Json(); };
     row["runs"] = result.runs;
     addEstimateColumns(row, "waited_share", result.waitedShare);
-    row["steps_per_s"] = cellOf(result.pace.stepsPerS);
-    row["steps_per_exchange"] = cellOf(result.pace.stepsPerExchange);
-    row["bytes_per_s"] = cellOf(result.pace.bytesPerS);
-    row["needed_mbps"] = cellOf(result.pace.neededMbps);
+    row["steps_per_s"] = numberOrNull(result.pace.stepsPerS);
+    row["steps_per_exchange"] = numberOrNull(result.pace.stepsPerExchange);
+    row["bytes_per_s"] = numberOrNull(result.pace.bytesPerS);
+    row["needed_mbps"] = numberOrNull(result.pace.neededMbps);
 }
 
 /// Returns the warnings and notes of a variant as one text.

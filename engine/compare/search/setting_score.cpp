@@ -4,7 +4,6 @@
 #include "engine/compare/trial_metrics.h"
 
 #include <algorithm>
-#include <cmath>
 #include <tuple>
 
 namespace gossip::compare {
@@ -38,18 +37,6 @@ std::optional<double> meanTuningQuality(std::span<const TrialResult* const> rows
     return sum / double(rows.size());
 }
 
-/// Returns the time, the error rate or the distance, whichever ranks \p score. Lower is better.
-double costOf(const SettingScore& score)
-{
-    if (score.standing.timeToTargetS) {
-        return *score.standing.timeToTargetS;
-    }
-    if (!score.standing.quality) {
-        return HUGE_VAL;
-    }
-    return score.quality == Quality::score ? 1.0 - *score.standing.quality : *score.standing.quality;
-}
-
 /// Lower is better.
 std::tuple<bool, double> unreliabilityOf(const SettingScore& score)
 {
@@ -66,9 +53,22 @@ bool SettingScore::beats(const SettingScore& other) const
     return ranksBefore(standing, other.standing, quality);
 }
 
-bool SettingScore::isWithin(double factor, const SettingScore& best) const
+bool SettingScore::isWithin(double margin, const SettingScore& best) const
 {
-    return unreliabilityOf(*this) <= unreliabilityOf(best) && costOf(*this) <= factor * costOf(best);
+    constexpr double kScorePerMargin = 0.1;
+    if (unreliabilityOf(*this) != unreliabilityOf(best)) {
+        return false;
+    }
+    if (best.standing.timeToTargetS) {
+        return *standing.timeToTargetS <= (1.0 + margin) * *best.standing.timeToTargetS;
+    }
+    if (!standing.quality || !best.standing.quality) {
+        return !best.standing.quality;
+    }
+    if (quality == Quality::score) {
+        return *standing.quality >= *best.standing.quality - kScorePerMargin * margin;
+    }
+    return *standing.quality <= (1.0 + margin) * *best.standing.quality;
 }
 
 SettingScore scoreOfRuns(std::span<const TrialResult* const> rows, const Scenario& scenario)

@@ -24,9 +24,10 @@ struct SettingScore {
     /// Returns true if this setting is better: it has not failed, or else misses the target less often, or else ranks
     /// before \p other.
     [[nodiscard]] bool beats(const SettingScore& other) const;
-    /// Returns true if this setting is as reliable as \p best, and takes at most \p factor times its time. If neither
-    /// reaches the target, the error rate or the distance takes the place of the time.
-    [[nodiscard]] bool isWithin(double factor, const SettingScore& best) const;
+    /// Returns true if this setting is as reliable as \p best, and its time is longer by at most the fraction \p
+    /// margin. If neither reaches the target, the same holds for a distance, and a margin of 10 % allows a score one
+    /// point less.
+    [[nodiscard]] bool isWithin(double margin, const SettingScore& best) const;
 };
 
 /// \param rows  There must be at least one.

@@ -23,8 +23,8 @@ namespace {
 constexpr std::size_t kSeedsPerSetting = 3;
 /// Three seeds find a learning rate, whose neighbors differ much, but cannot tell times apart that differ by a tenth.
 constexpr std::size_t kSeedsPerContender = 8;
-constexpr double kContenderFactor = 1.5;
-constexpr double kAsGoodFactor = 1.1;
+constexpr double kContenderMargin = 0.5;
+constexpr double kAsGoodMargin = 0.1;
 constexpr std::size_t kMaxSettingsPerPoint = 30;
 /// A tuning run is hopeless once it has taken this many times as long as the slowest run of its point's best setting,
 /// or of the variant's best setting. The second factor is larger, because a slow point is still worth showing.
@@ -203,7 +203,7 @@ private:
         };
         const std::size_t best = std::ranges::min(contenders, &SettingScore::beats, scoreOf);
         Rungs asGood = contenders;
-        std::erase_if(asGood, [&](std::size_t rung) { return !scoreOf(rung).isWithin(kAsGoodFactor, scoreOf(best)); });
+        std::erase_if(asGood, [&](std::size_t rung) { return !scoreOf(rung).isWithin(kAsGoodMargin, scoreOf(best)); });
         const std::size_t chosen = std::ranges::min(asGood, {}, [&](std::size_t rung) { return scoreOf(rung).bytes; });
         if (chosen == m_lastRung && m_lastRung + 1 < m_points.size()) {
             tunePoint(m_lastRung + 1);
@@ -232,7 +232,7 @@ private:
         }
         const auto scoreOf = [this](std::size_t rung) { return m_points[rung].best().score; };
         const SettingScore best = scoreOf(std::ranges::min(shown, &SettingScore::beats, scoreOf));
-        std::erase_if(shown, [&](std::size_t rung) { return !scoreOf(rung).isWithin(kContenderFactor, best); });
+        std::erase_if(shown, [&](std::size_t rung) { return !scoreOf(rung).isWithin(kContenderMargin, best); });
         return shown;
     }
 

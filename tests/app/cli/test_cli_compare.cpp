@@ -121,8 +121,8 @@ void TestCliCompare::timeIsSimulatedUnlessTheLiveClockIsAskedFor()
 
 void TestCliCompare::processesShareATunedComparisonAndSurviveAKill()
 {
-    const QStringList tuned{"compare", at("small.json"), "--protocols", "gosgd,easgd", "--seeds", "1-3",
-                            "--tune",  "--jobs",         "1",           "--quiet",     "--out"};
+    const QStringList tuned{"compare", at("small.json"), "--protocols", "gosgd,allreduce", "--seeds", "1-3",
+                            "--tune",  "--jobs",         "1",           "--quiet",         "--out"};
     QCOMPARE(cli(tuned + QStringList{at("alone")}).code, 0);
     std::array<QProcess, 3> processes;
     for (QProcess& process : processes) {

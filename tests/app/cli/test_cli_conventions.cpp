@@ -172,9 +172,10 @@ void TestCliConventions::tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet()
 
 void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
 {
-    // The first seed tries three learning rates each and two more gossip probabilities. Four more seeds follow.
+    // A search begins with one setting of each variant and three seeds, and estimates the rest.
     const Ended dry = command("compare small.json --protocols gosgd,isolated --tune --dry-run -q");
-    QVERIFY2(dry.out.contains("\nRuns in total: 16\n"), qPrintable(dry.out + dry.err));
+    QVERIFY2(dry.out.count("-lr") == 6 && dry.out.contains("\nand about 119 more runs"), qPrintable(dry.out + dry.err));
+    QVERIFY(dry.out.contains("\nRuns in total: 125\n"));
     QVERIFY(!QFile::exists("runs"));
 }
 

@@ -68,9 +68,9 @@ class Notebook(unittest.TestCase):
         cli("export", "loss", "copy.csv")
         pd.testing.assert_frame_equal(pd.read_csv("copy.curves.csv"), curves)
 
-    def test_the_runs_that_lost_the_tuning_are_marked(self):
+    def test_the_runs_of_the_recommended_settings_are_marked(self):
         runs, curves = compare("--protocols", "gosgd,isolated", "--tune")
-        self.assertGreater(len(runs), 4)
+        self.assertFalse(set(runs.query("tuning == 1").seed) & set(runs.query("tuning == 0").seed))
         self.assertEqual(sorted(runs.query("chosen == 1").seed), [1, 1, 2, 2])
         self.assertEqual(set(curves.query("chosen == 1").run), set(runs.query("chosen == 1").run))
 

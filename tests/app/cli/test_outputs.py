@@ -241,11 +241,12 @@ class Outputs(unittest.TestCase):
         cli("export", "in/old", "out.xlsx")
         self.assertEqual(read_csv("out.csv"), metrics)
 
-    def check_comparison(self, folder, *options):
+    def check_comparison(self, folder, *options, first_column="Variant"):
         text = cli("compare", "parts.json", *SHORT, "-o", folder, *options)
         result = cli_json("compare", folder)
         self.assertIn(one_line(result["verdict"]), one_line(text))
         rows, runs, curves = (read_csv(f"{folder}/{name}.csv") for name in ("comparison", "runs", "curves"))
+        rows = [row for row in rows if row.get("recommended") != "0"]
         self.assertEqual(len(rows), len(result["variants"]))
         for row, variant in zip(rows, result["variants"]):
             self.assert_holds(row, variant)
@@ -258,7 +259,7 @@ class Outputs(unittest.TestCase):
             curve = [row for row in curves if row["run"] == run["run"]]
             self.assertEqual([{column: row[column] for column in metrics[0]} for row in curve], metrics)
             self.assertEqual({row["variant"] for row in curve}, {run["variant"]})
-        return table_with(text, "Variant"), result["variants"], runs
+        return table_with(text, first_column), result["variants"], runs
 
     def test_compare(self):
         pathlib.Path("課題.lua").write_text(RULE)
@@ -289,7 +290,16 @@ class Outputs(unittest.TestCase):
             self.assert_shows(row["Traffic to target"], variant["bytes_to_target"])
 
     def test_compare_with_tuning(self):
-        self.check_comparison("c", "--protocols=gosgd,allreduce", "--seeds=1", "--tune")
+        options = "--protocols=gosgd,allreduce", "--seeds=1", "--set=evaluation.goal=0.75", "--tune"
+        printed, variants, _ = self.check_comparison("c", *options, first_column="Protocol")
+        for variant in variants:
+            row = printed[variant["variant"]]
+            self.assertIn(f"learning rate {variant['training.learning_rate']:.4g}", row["Recommended setting"])
+            self.assert_shows(row["Traffic to 75 %"], variant["bytes_to_target"])
+        result = cli_json("compare", "c")
+        self.assertEqual(len(result["points"]), len(read_csv("c/comparison.csv")))
+        self.assertTrue(result["verdict"].startswith(f"Use {result['recommended']}"))
+        self.assertIn("To use it: --set protocol.id=", cli("compare", "c"))
 
     def test_study(self):
         text = cli("study", "in/parts.csv", "--set=stop.steps=100", "-o", "s")

@@ -338,7 +338,7 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     data->validation = data->test;
     const QTemporaryDir dir;
     const ScenarioDocument scenario =
-        documentFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1", "evaluation.goal=0"});
+        documentFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=3", "faults=[]"});
     RunningOptions options{.protocols = {"gosgd", "pooled"},
                            .seeds = {1, 2},
                            .folder = dir.filePath("whole").toStdString(),
@@ -347,13 +347,18 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     QVERIFY(whole.isComplete);
     QCOMPARE(whole.variants.at(0).runs, 2);
     const Result<ComparisonOutcome> read = readComparisonFolder(options.folder);
+    QVERIFY(read->isComplete);
     QCOMPARE(read->rows.size(), whole.runs.size());
+    int cutOff = 0;
     for (const TrialResult& row : read->rows) {
-        QVERIFY(row.validationScore);
-        const std::string& chosen = whole.variants[row.protocol == "gosgd" ? 0 : 1].firstRun.name;
-        QVERIFY(row.seed != 1 ||
-                row.validationScore <= std::ranges::find(whole.runs, chosen, &TrialResult::name)->validationScore);
+        const Trial& run = read->plan.runs[row.run];
+        QCOMPARE(row.validationScore.has_value(), run.isTuning);  // The data bring their validation set unasked.
+        if (run.cutoffS && row.stoppedBy == StoppedBy::seconds) {
+            QVERIFY(std::abs(row.timeS - *run.cutoffS) < 0.05);
+            ++cutOff;
+        }
     }
+    QVERIFY(cutOff > 0);
 
     const CsvFiles expected = filesOfComparison(options.folder, {});
     options.folder = dir.filePath("stopped").toStdString();
@@ -363,7 +368,7 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
         const auto before = std::max<qsizetype>(1, endedRuns());
         const auto comparison = started(scenario, options, data);
         // Unlike QTRY_VERIFY, this does not look again after a success, when the file may be unreadable for a moment.
-        QVERIFY(QTest::qWaitFor([&] { return comparison->hasEnded() || endedRuns() > before; }, 60'000));
+        QVERIFY(QTest::qWaitFor([&] { return comparison->hasEnded() || endedRuns() > before + 10; }, 60'000));
         comparison->requestStop();
         isComplete = comparison->wait().isComplete;
     }

@@ -90,7 +90,7 @@ private Q_SLOTS:
     void allVariantsGetTheSameTime();
     void matchedTrafficAccountsForWaiting();
     void aSmallChangeOfTheBudgetKeepsTheWinner();
-    void tuningGoesOnUntilTheBestIsSurrounded();
+    void aSearchTimesItsResultsOnTheTestData();
     void seedsCanBeAdded();
 };
 
@@ -211,19 +211,26 @@ void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
     }
 }
 
-void TestFairComparison::tuningGoesOnUntilTheBestIsSurrounded()
+void TestFairComparison::aSearchTimesItsResultsOnTheTestData()
 {
-    const ComparisonResult result =
-        compared({.scenario = documentFrom(kDigitRun, {"training.learning_rate=0.001", "stop.steps=400"}),
-                  .protocols = {"gosgd-rr"},
-                  .seeds = {1, 2},
-                  .tunes = true});
-    const Trial& best = result.variants[0].firstRun;
-    QVERIFY(result.isComplete && best.learningRate > 0.01 && best.exchangeRate > 0.1);
-    QVERIFY(std::ranges::max(result.plan.runs, {}, &Trial::learningRate).learningRate > best.learningRate);
-    const Scenario second = *trialScenario(result.plan, result.plan.runs.back());
-    QVERIFY(second.seed == 2 && second.training.learningRate == best.learningRate &&
-            second.protocol.parameters.at("probability") == best.exchangeRate);
+    const QTemporaryDir dir;
+    const Settings settings{"training.learning_rate=0.01", "stop.steps=800", "evaluation.goal=0.8",
+                            "dataset.split.validation_share=0.2"};
+    const ComparisonOutcome outcome = *run(
+        {.scenario = documentFrom(kDigitRun, settings), .protocols = {"allreduce"}, .seeds = {1, 2}, .tunes = true},
+        dir);
+    const ComparisonResult result = comparisonResult(outcome, dir.path().toStdString());
+    QVERIFY(result.isComplete && result.variants[0].firstRun.tuned.learningRate > 0.01);
+    for (const TrialResult& row : outcome.rows) {
+        QCOMPARE(row.validationScore.has_value(), outcome.plan.runs[row.run].isTuning);
+    }
+    // A plain comparison with the recommended settings and without a validation set gives the same time.
+    Settings plain = settingsOfPoint(result, -1);
+    plain.emplace_back("dataset.split.validation_share=0");
+    const ComparisonResult repeated =
+        compared({.scenario = *documentFrom(kDigitRun, settings).with(plain), .seeds = {1, 2}});
+    QCOMPARE(result.variants[0].reached, 2);
+    QCOMPARE(result.variants[0].timeToTargetS->mean, repeated.variants[0].timeToTargetS->mean);
 }
 
 void TestFairComparison::seedsCanBeAdded()
@@ -232,7 +239,7 @@ void TestFairComparison::seedsCanBeAdded()
         const QTemporaryDir extended;
         const QTemporaryDir atOnce;
         ComparisonRequest request{.scenario = documentFrom(kDigitRun, {"stop.steps=200"}),
-                                  .protocols = {"gosgd", "allreduce"},
+                                  .protocols = {"isolated", "allreduce"},
                                   .seeds = {1, 2},
                                   .tunes = tunes};
         const std::string kept =

@@ -3,6 +3,7 @@
 #include "engine/compare/claims.h"
 #include "engine/compare/comparison.h"
 #include "engine/compare/comparison_folder.h"
+#include "engine/compare/result/comparison_result.h"
 #include "engine/compare/trial_directory.h"
 #include "engine/run/folder/run_files.h"
 #include "tests/support/comparisons.h"
@@ -15,6 +16,7 @@
 
 #include <atomic>
 #include <filesystem>
+#include <fstream>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -56,6 +58,8 @@ private Q_SLOTS:
     void otherRunsAndSpecificationsAreRefused();
     void runsOnChangedDataAreRefused();
     void dataThatChangedBetweenTuningRoundsAreRefused();
+    void aComparisonOfVersion3IsReadButNotContinued();
+    void aFailureToResumeKeepsTheCheckpoint();
     void anInvalidRunIsReportedAndTheOthersContinue();
 
 private:
@@ -241,9 +245,7 @@ void TestTrials::runsOnChangedDataAreRefused()
 
 void TestTrials::dataThatChangedBetweenTuningRoundsAreRefused()
 {
-    // The second seed is the only run of the second round.
-    const ComparisonPlan plan =
-        planOf(smallComparison(R"("protocols": ["gosgd"], "seeds": [1, 2], "learning_rates": [0.05, 0.1])"));
+    const ComparisonPlan plan = planOf(smallComparison(R"("protocols": ["allreduce"], "seeds": [1, 2], "tune": true)"));
     Dataset data = *gossip::test::stripes();
     data.validation = data.test;
     const auto loadCopy = [&data](const Scenario&) -> Result<DatasetPtr> {
@@ -252,13 +254,56 @@ void TestTrials::dataThatChangedBetweenTuningRoundsAreRefused()
     QVERIFY(run(plan, {}, "tuned", loadCopy).isComplete);
     data.test.labels[0] = data.test.labels[0] == 0 ? 1 : 0;
     const Trial last = run(plan, {}, "retuned", loadCopy).plan.runs.back();
-    QCOMPARE(last.round, 1);
+    QVERIFY(std::ranges::count(plan.runs, last.name, &Trial::name) == 0);  // It is of a later round.
     QVERIFY(std::filesystem::remove_all(trialFolder(at("tuned"), last)) > 0);
     std::filesystem::rename(trialFolder(at("retuned"), last), trialFolder(at("tuned"), last));
 
     const Result<ComparisonOutcome> merged = readComparisonFolder(at("tuned"));
     QVERIFY(!merged);
     QVERIFY(merged.error().str().find(last.name + " used different data") != std::string::npos);
+}
+
+void TestTrials::aComparisonOfVersion3IsReadButNotContinued()
+{
+    // This builds the folder that version 3.0 left after tuning with a list, of which 0.1 was the better rate.
+    const std::string folder = at("old");
+    const ComparisonPlan plan =
+        planOf(smallComparison(R"("seeds": [1, 2], "vary": {"training.learning_rate": [0.05, 0.1]})"));
+    const ComparisonOutcome made = run(plan, {}, "old");
+    for (const auto& [from, to] :
+         {std::pair("1-gosgd-1", "gosgd-1-lr0.05"), {"2-gosgd-1", "gosgd-1-lr0.1"}, {"2-gosgd-2", "gosgd-2-lr0.1"}}) {
+        std::filesystem::rename(folder + "/runs/" + from, folder + "/runs/" + to);
+    }
+    std::ofstream(folder + "/experiment.json") << smallComparison(
+        R"("experiment": "comparison", "seeds": [1, 2], "learning_rates": [0.05, 0.1])", plan.scenario.json());
+    std::ofstream(folder + "/runs.csv") << "run,seed,chosen,training.learning_rate\n"
+                                           "gosgd-1-lr0.05,1,0,0.05\ngosgd-1-lr0.1,1,1,0.1\ngosgd-2-lr0.1,2,1,0.1\n";
+
+    const Result<ComparisonOutcome> old = readComparisonFolder(folder);
+    QVERIFY2(old, old ? "" : old.error().str().c_str());
+    QVERIFY(old->isComplete);
+    const VariantResult variant = comparisonResult(*old, folder).variants.at(0);
+    QCOMPARE(variant.firstRun.tuned.learningRate, std::optional(0.1));
+    QCOMPARE(variant.score->mean, (*made.rows[1].score + *made.rows[3].score) / 2.0);
+
+    const auto resumed = Comparison::start(old->plan, load, {.folder = folder, .resume = true});
+    QVERIFY(!resumed);
+    QVERIFY(resumed.error().str().find("version 3.0") != std::string::npos);
+}
+
+void TestTrials::aFailureToResumeKeepsTheCheckpoint()
+{
+    const ComparisonPlan endless = planOf(smallComparison(R"("vary": {"stop.steps": [1000000000]})"));
+    const compare::TrialDirectory directory(at("kept"), endless, 0);
+    const auto start = [&] { return directory.start(endless.firstScenario, gossip::test::stripes(), 1); };
+    compare::runToEnd(
+        std::move(*start()), [](Run&, const RunUpdate&) {}, {}, 1.0);
+    // No file can be written where a folder has its name.
+    const std::string folder = trialFolder(at("kept"), endless.runs[0]);
+    std::filesystem::remove(folder + "/scenario.json");
+    std::filesystem::create_directories(folder + "/scenario.json/in-the-way");
+    QVERIFY(!start());
+    QVERIFY(std::filesystem::exists(folder + "/checkpoint"));
 }
 
 void TestTrials::anInvalidRunIsReportedAndTheOthersContinue()

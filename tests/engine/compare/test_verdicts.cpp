@@ -24,7 +24,6 @@ private Q_SLOTS:
     void aVariantOutsideTheBudgetStillHasAResult();
     void theAveragedModelGetsItsOwnTime();
     void aStoppedRunHasNotMissedTheTarget();
-    void tuningPrefersASettingThatKeepsTheTarget();
     void goSgdAndTheUnchangedRuleTieInEveryExample_data();
     void goSgdAndTheUnchangedRuleTieInEveryExample();
     void everyProtocolRacesItselfWithTheSameSettings_data() { goSgdAndTheUnchangedRuleTieInEveryExample_data(); }
@@ -143,19 +142,6 @@ void TestVerdicts::aStoppedRunHasNotMissedTheTarget()
     };
     QCOMPARE(timeToTargetText(2.0), std::string("stopped early"));
     QCOMPARE(timeToTargetText(10.0), std::string("not reached"));
-}
-
-void TestVerdicts::tuningPrefersASettingThatKeepsTheTarget()
-{
-    const ComparisonPlan plan = *readComparison(
-        std::string(R"({"seeds": [1], "learning_rates": [0.4, 0.1], "scenario": )") + kDigits + "}", ".");
-    std::vector<TrialResult> rows(2);
-    rows[0].timeToTargetS = 1.0;
-    rows[1].run = 1;
-    rows[1].timeToTargetS = 2.0;
-    QCOMPARE(chosenTrials(plan, rows).front().runs.front(), std::size_t(0));
-    rows[0].hasLostTarget = true;
-    QCOMPARE(chosenTrials(plan, rows).front().runs.front(), std::size_t(1));
 }
 
 void TestVerdicts::goSgdAndTheUnchangedRuleTieInEveryExample_data()

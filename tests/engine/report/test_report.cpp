@@ -371,7 +371,10 @@ void TestReport::theNumberOfVariedKeysDecidesTheChart_data()
     QTest::addColumn<bool>("isMap");
     QTest::newRow("one key") << QStringLiteral(R"("vary": {"training.batch": [8, 16]})") << false;
     QTest::newRow("a key and protocols")
-        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "vary": {"training.batch": [8, 16]})") << true;
+        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "vary": {"training.batch": [8, 16]})") << false;
+    QTest::newRow("a choice and protocols")
+        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "vary": {"training.optimizer": ["sgd", "adamw"]})")
+        << true;
     QTest::newRow("three keys")
         << QStringLiteral(R"("vary": {"training.batch": [8, 16], "network.loss": [0, 0.5], "workers.count": [2, 4]})")
         << false;
