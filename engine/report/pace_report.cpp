@@ -97,10 +97,10 @@ Table paceTable(const ComparisonResult& result)
                     {{GOSSIP_TEXT("Traffic per hour"), {}}, true},
                     {{GOSSIP_TEXT("Bandwidth needed"), {}}, true}},
         .rows = {},
-        .note = {GOSSIP_TEXT("Assumed: %1. Steps are per worker, and traffic is that of all. With the bandwidth "
-                             "needed, the busiest link just carries the chosen exchange rate; workers that "
-                             "wait for each exchange are then still idle up to half of the time. Nothing was "
-                             "trained, because accuracy does not carry over to another model."),
+        .note = {GOSSIP_TEXT("Assumed: %1. Steps are per worker, and traffic is that of all. Workers that do not wait "
+                             "for a full link exchange less often instead. The bandwidth needed just carries the "
+                             "chosen exchange rate; workers that wait for each exchange are then still idle half of "
+                             "the time. Nothing was trained, because accuracy does not carry over to another model."),
                  {paceAssumptions(result.plan)}}};
     for (const VariantResult& variant : result.variants) {
         const Pace& pace = variant.pace;

@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
+#include "engine/compare/plan/larger_model.h"
 #include "engine/core/text/format.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/report_format.h"
@@ -211,6 +212,11 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
     for (std::size_t i = 0; i < settings.size(); ++i) {
         const VariantResult& variant = result.variants[i];
         for (const EffectiveSetting& setting : settings[i]) {
+            // The tuned training settings of a protocol mean nothing where no model is trained.
+            const bool isAboutTraining = result.plan.hasLargerModel && setting.key.starts_with("training.");
+            if (isAboutTraining || compare::isRunSizeKey(result.plan, setting.key)) {
+                continue;
+            }
             const LocalizedText name{GOSSIP_TEXT("%1: %2"),
                                      {variant.name, settingLabel(variant.variant.protocol, setting.key)}};
             rows.push_back({{name, valueLabel(setting.key, setting.value), verbatim(setting.key)}});

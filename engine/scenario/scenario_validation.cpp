@@ -200,10 +200,7 @@ Result<void> checkNodes(const Scenario& s)
 Result<void> checkDistributed(const Scenario& s)
 {
     constexpr int kMaxDistributedWorkers = 128;  // Limited because observers receive data for every pair of workers.
-    const std::string& singleNodeReason = findProtocol(s.protocol.id)->singleNodeReason;
-    if (!singleNodeReason.empty()) {
-        return error(singleNodeReason);
-    }
+    GOSSIP_TRY(checkSendsRealMessages(s));
     // Nodes parse the scenario that they receive, so this also keeps another PC from making them read a file.
     if (s.workload == Workload::training && !s.model.init.empty()) {
         return error(GOSSIP_TEXT("model.init is not available on several PCs, because a scenario cannot name a file on "
@@ -213,10 +210,6 @@ Result<void> checkDistributed(const Scenario& s)
         return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }
     const NetworkSpec& network = s.network;
-    if (network.modelMb > 0.0) {
-        return error(GOSSIP_TEXT("network.model_mb is not available on several PCs, because they send the model that "
-                                 "they train. Set it to 0, or run on one PC."));
-    }
     const bool delays = network.latencyMs + network.jitterMs + network.bandwidthMbps + network.serverMs > 0.0;
     const bool loses = network.packetLoss + network.loss > 0.0;
     if (delays || loses) {
@@ -271,6 +264,19 @@ StopSpec defaultStop(Workload workload)
 double defaultStepMs(Clock clock)
 {
     return clock == Clock::simulated ? 10.0 : 0.0;
+}
+
+Result<void> checkSendsRealMessages(const Scenario& scenario)
+{
+    const std::string& singleNodeReason = findProtocol(scenario.protocol.id)->singleNodeReason;
+    if (!singleNodeReason.empty()) {
+        return error(singleNodeReason);
+    }
+    if (scenario.network.modelMb > 0.0) {
+        return error(GOSSIP_TEXT("network.model_mb is not available on several PCs, because they send the model that "
+                                 "they train. Set it to 0, or run on one PC."));
+    }
+    return {};
 }
 
 Result<void> checkCrossKeyConstraints(const Scenario& scenario)

@@ -18,4 +18,7 @@ double defaultStepMs(Clock clock);
 /// its own validation.
 Result<void> checkCrossKeyConstraints(const Scenario& scenario);
 
+/// Fails if the protocol's messages or their size exist only on one PC, whatever the clock of \p scenario is.
+Result<void> checkSendsRealMessages(const Scenario& scenario);
+
 }  // namespace gossip::scenario

@@ -6,6 +6,7 @@
 
 #include "engine/compare/plan/plan_draft.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/exchange/network/tcp_connection.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/traffic.h"
@@ -55,12 +56,13 @@ Scenario exchangingAtEveryStep(Scenario scenario)
 /// Returns the length of a vector that is cheap, but whose messages have the proportions of a large model's.
 int standInDimension(const Scenario& scenario)
 {
-    // With this many values in a message, its fixed parts, such as the scale of a code, add only a few percent.
-    constexpr double kValuesPerMessage = 128.0;
-    double dimension = kValuesPerMessage;
+    constexpr double kPlainValues = 16.0;
+    // With this many values in an encoded message, its fixed parts, such as a scale, add only a few percent.
+    constexpr double kEncodedValues = 128.0;
+    double dimension = scenario.network.compression == Compression::int8 ? kEncodedValues : kPlainValues;
     for (const char* sentShare : {"density", "keep"}) {
         if (scenario.protocol.parameters.contains(sentShare)) {
-            dimension /= scenario.protocol.parameters.at(sentShare);
+            dimension = kEncodedValues / scenario.protocol.parameters.at(sentShare);
         }
     }
     // A global average divides the vector among the workers, and would wait for the largest of unequal parts.
@@ -68,21 +70,36 @@ int standInDimension(const Scenario& scenario)
     return int(std::min(parts * std::ceil(dimension / parts), largestValueOf(kDimensionKey)));
 }
 
-/// Limits the run of \p variant, whose scenario is \p own, to about a hundred exchanges and a second of computing.
+/// Estimates the time from one exchange of a worker to its next.
+double exchangeCycleS(const Scenario& scenario, const ExchangeDemand& demand)
+{
+    const double computingS = demand.steps * demand.stepS;
+    // The traffic of a rule is not predictable, so it is taken to send one model at a time.
+    const double bytes = scenario.protocol.id == kRuleId ? 1e6 * scenario.network.modelMb : demand.linkBytes;
+    if (bytes <= 0.0 || scenario.network.losesEverything()) {
+        return computingS;
+    }
+    return computingS + transferS(scenario.network, bytes);
+}
+
+/// Limits the run of \p variant, whose scenario is \p own, to about a hundred exchanges. The exchange that the end cuts
+/// short then changes the rates by about one percent. Workers that keep stepping during long transfers get fewer.
 void limitRun(VariantDraft& variant, const Scenario& own)
 {
-    // The exchange that the end of the run cuts short then changes the rates by about one percent.
     constexpr double kExchanges = 100.0;
-    constexpr double kMaxUpdatedValues = 2e8;
+    constexpr double kMinExchanges = 10.0;
+    // The cost of a run follows the values that its steps update. These are about 0.3 and 3 seconds of computing.
+    constexpr double kCheapValues = 2e7;
+    constexpr double kMaxValues = 2e8;
+    constexpr double kOverheadValuesPerStep = 16.0;
     const ExchangeDemand demand = exchangeDemandOf(own);
-    double cycleS = demand.steps * demand.stepS;
-    if (!own.network.losesEverything()) {
-        const double modelBytes = 1e6 * own.network.modelMb;
-        cycleS += transferS(own.network, demand.messages > 0.0 ? demand.linkBytes : modelBytes);
-    }
+    const double cycleS = exchangeCycleS(own, demand);
     const double seconds = std::min(kExchanges * cycleS, largestValueOf("stop.seconds"));
+    const double valuesPerStep = own.dimension + kOverheadValuesPerStep;
+    const double wantedSteps = kMinExchanges * own.workers.count * cycleS / demand.stepS;
+    const double steps = std::clamp(wantedSteps, kCheapValues / valuesPerStep, kMaxValues / valuesPerStep);
     variant.settings["stop.seconds"] = roundedToDigits(seconds, 2);
-    variant.settings["stop.steps"] = std::uint64_t(roundedToDigits(kMaxUpdatedValues / own.dimension, 2));
+    variant.settings["stop.steps"] = std::uint64_t(roundedToDigits(steps, 2));
 }
 
 Result<void> checkLargerModelRequest(const PlanDraft& draft, const std::vector<Scenario>& scenarios)
@@ -138,13 +155,17 @@ Result<void> replaceTraining(PlanDraft& draft)
     return draft.changeCommon(settings);
 }
 
-/// Refuses a value of \p variant that mattered to its scenario \p trained, but does not to the random walk.
-Result<void> refuseTrainingKeys(const VariantDraft& variant, const Scenario& trained)
+/// Refuses a value of \p variant that mattered to its scenario \p trained, but that the random walk ignores or
+/// replaces.
+Result<void> refuseReplacedKeys(const PlanDraft& draft, const VariantDraft& variant, const Scenario& trained)
 {
     Scenario walking = trained;
     walking.workload = Workload::randomWalk;
     for (const auto& item : variant.settings.items()) {
         const std::string& key = item.key();
+        if (isRunSizeKey(draft.plan, key) && !draft.isStoredPlan()) {
+            return setInTwoWays(key);
+        }
         if (hasEffect(trained, key) && !hasEffect(walking, key)) {
             const LocalizedText reason{GOSSIP_TEXT("A comparison with network.model_mb trains no model."), {}};
             return Error{UnusedSetting{key, reason}.text()};
@@ -157,11 +178,11 @@ Result<void> refuseTrainingKeys(const VariantDraft& variant, const Scenario& tra
 
 std::optional<double> ExchangeDemand::neededMbps() const
 {
-    constexpr double kMegabitsPerByte = 8e-6;
     if (messages <= 0.0) {
         return std::nullopt;
     }
-    return kMegabitsPerByte * linkBytes / (steps * stepS);
+    // At 1 Mbit/s, the exchanges take this many times as long as the steps.
+    return serializationS(1.0, linkBytes) / (steps * stepS);
 }
 
 ExchangeDemand exchangeDemandOf(const Scenario& scenario)
@@ -202,14 +223,14 @@ Result<void> settleLargerModel(PlanDraft& draft)
     if (draft.isUnchangedStoredPlan()) {
         return {};
     }
-    const bool keepsLimits = draft.setsForAllVariants("stop.seconds") || draft.setsForAllVariants("stop.steps");
     for (std::size_t i = 0; i < scenarios.size(); ++i) {
-        GOSSIP_TRY(refuseTrainingKeys(draft.variants[i], scenarios[i]));
+        GOSSIP_TRY(refuseReplacedKeys(draft, draft.variants[i], scenarios[i]));
         GOSSIP_TRY(spellOutModelSize(draft, draft.variants[i], scenarios[i]));
         draft.variants[i].settings[kDimensionKey] = standInDimension(scenarios[i]);
     }
     GOSSIP_TRY(replaceTraining(draft));
-    if (keepsLimits) {
+    const StopSpec& chosen = draft.common().stop;
+    if (chosen.seconds > 0.0 || chosen.steps > 0) {
         return {};
     }
     for (VariantDraft& variant : draft.variants) {

@@ -552,7 +552,7 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
         return result;
     }
     if (result.plan.hasLargerModel) {
-        result.verdict = compare::paceVerdict(result);
+        compare::addPaceVerdict(result);
         return result;
     }
     const compare::Verdict verdict = compare::verdictOf(result, order, evidence);

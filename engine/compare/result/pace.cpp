@@ -5,9 +5,8 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/core/text/format.h"
+#include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/scenario/effective_settings.h"
-#include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
 #include <algorithm>
@@ -82,11 +81,27 @@ LocalizedText waitingText(const VariantResult& variant, const LocalizedText& nam
     return {GOSSIP_TEXT("%1 of the time with %2 (needs %3)"), {idle, name, formatBandwidth(*variant.pace.neededMbps)}};
 }
 
+/// Latency and packet loss limit a connection whatever its link, so the bandwidth that \p variant needs may not help.
+void addConnectionLimitNote(ComparisonResult& result, const VariantResult& variant)
+{
+    NetworkSpec unlimited = trialScenario(result.plan, variant.firstRun)->network;
+    unlimited.bandwidthMbps = 0.0;
+    if (!variant.pace.neededMbps || unlimited.losesEverything()) {
+        return;
+    }
+    const double limitMbps = 8.0 * unlimited.modelMb / transferS(unlimited, 1e6 * unlimited.modelMb);
+    if (limitMbps < *variant.pace.neededMbps) {
+        result.notes.push_back({GOSSIP_TEXT("At this latency and packet loss, one TCP connection carries at most about "
+                                            "%1, however fast its link is."),
+                                {formatBandwidth(roundedToDigits(limitMbps, 2))}});
+    }
+}
+
 }  // namespace
 
 Pace measurePace(const ComparisonPlan& plan, const std::vector<const TrialResult*>& rows, VariantResult& variant)
 {
-    constexpr double kFewExchanges = 10.0;
+    constexpr double kFewExchanges = 5.0;
     Scenario scenario = *trialScenario(plan, variant.firstRun);  // Planning has validated it.
     const ExchangeDemand demand = exchangeDemandOf(scenario);
     // On a fast link, a global average may send more than it has to.
@@ -134,17 +149,19 @@ PaceAxis paceAxisOf(const ComparisonResult& result)
     return axis;
 }
 
-LocalizedText paceVerdict(const ComparisonResult& result)
+void addPaceVerdict(ComparisonResult& result)
 {
     const PaceAxis axis = paceAxisOf(result);
     std::vector<std::size_t> shown;
     for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        if (result.variants[i].waitedShare && axis.values[i]) {
+        const VariantResult& variant = result.variants[i];
+        if (variant.waitedShare && axis.values[i] && findProtocol(variant.variant.protocol)->exchanges) {
             shown.push_back(i);
         }
     }
     if (shown.empty()) {
-        return {GOSSIP_TEXT("The run has no test result."), {}};
+        result.verdict = {GOSSIP_TEXT("No run has a result."), {}};
+        return;
     }
     // Among variants that wait equally long, the one that needs more bandwidth is worse off.
     const auto burdenOf = [&result](std::size_t i) {
@@ -160,7 +177,8 @@ LocalizedText paceVerdict(const ComparisonResult& result)
                    {waitingText(result.variants[best], axis.series[best]), most}};
     }
     const LocalizedText value = valueLabel(axis.key, canonicalJson(*axis.values[worst]));
-    return {GOSSIP_TEXT("%1 — %2"), {LocalizedText{"%1 %2", {keyLabel(axis.key), value}}, waiting}};
+    result.verdict = {GOSSIP_TEXT("%1 — %2"), {LocalizedText{"%1 %2", {keyLabel(axis.key), value}}, waiting}};
+    addConnectionLimitNote(result, result.variants[worst]);
 }
 
 std::string formatBandwidth(double mbps)

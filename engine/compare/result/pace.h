@@ -22,8 +22,9 @@ struct PaceAxis {
 };
 PaceAxis paceAxisOf(const ComparisonResult& result);
 
-/// Says how long the workers wait and what bandwidth they need, at the value of the PaceAxis at which they wait most.
-LocalizedText paceVerdict(const ComparisonResult& result);
+/// Sets the verdict of \p result: how long the workers wait and what bandwidth they need, at the value of the PaceAxis
+/// at which they wait most. Adds a note if one TCP connection cannot use that bandwidth.
+void addPaceVerdict(ComparisonResult& result);
 
 /// Formats a bandwidth in 10^6 bit/s with a suitable unit: "640 kbit/s", "3.2 Gbit/s".
 std::string formatBandwidth(double mbps);

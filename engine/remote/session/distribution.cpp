@@ -7,6 +7,7 @@
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/parser.h"
+#include "engine/scenario/scenario_validation.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -277,11 +278,7 @@ Result<void> checkUsesOnlyBuiltIns(const Scenario& scenario)
         return error(GOSSIP_TEXT("Other PCs read no files for a run. Remove these settings: %1"),
                      {formatNameList(keys)});
     }
-    const std::string& why = findProtocol(scenario.protocol.id)->singleNodeReason;
-    if (!why.empty()) {
-        return error(why);
-    }
-    return {};
+    return scenario::checkSendsRealMessages(scenario);
 }
 
 }  // namespace gossip

@@ -85,6 +85,7 @@ private Q_SLOTS:
     void theForecastMatchesAModelThatIsReallyThatLarge();
     void theResultHasOnlyWhatCarriesOver();
     void aVariedBandwidthIsTheAxis();
+    void aNoteSaysWhenMoreBandwidthCannotHelp();
     void runsAreBoundedUnlessTheUserLimitsThem();
     void whatCannotCarryOverIsRefused();
     void aRaceStillTrains();
@@ -93,24 +94,25 @@ private Q_SLOTS:
 
 void TestLargerModel::thePaceMatchesAHandCalculation()
 {
-    // The model occupies a link for 100 s. A global average of four workers takes 1.5 times as long.
+    // With the headers of its packets, the model occupies a link for 104.6 s, and needs 836 Mbit/s to be sent every
+    // second. A global average of four workers sends 1.5 times as much.
     const ComparisonResult result = compared(requestOf({"gosgd", "local-sgd", "easgd"}, {"network.model_mb=100"}));
     const VariantResult& gossip = result.variants[0];
     QCOMPARE(gossip.waitedShare->mean, 0.0);
     QVERIFY(isNear(gossip.pace.stepsPerS, 10.0, 0.01));
-    QVERIFY(isNear(gossip.pace.neededMbps, 800.0, 0.02));
+    QVERIFY(isNear(gossip.pace.neededMbps, 836.5, 0.01));
     // Pushes that meet at a receiver share its link, so the links are not always full.
     QVERIFY(*gossip.pace.stepsPerExchange > 1000.0 && *gossip.pace.stepsPerExchange < 1800.0);
     QVERIFY(isNear(gossip.pace.bytesPerS, 4 * 100e6 / (0.1 * *gossip.pace.stepsPerExchange), 0.02));
 
     const VariantResult& localSgd = result.variants[1];
-    QVERIFY(isNear(localSgd.pace.stepsPerS, 10.0 / 151.0, 0.08));
-    QVERIFY(isNear(localSgd.waitedShare->mean, 150.0 / 151.0, 0.002));
+    QVERIFY(isNear(localSgd.pace.stepsPerS, 10.0 / 157.8, 0.03));
+    QVERIFY(isNear(localSgd.waitedShare->mean, 156.8 / 157.8, 0.002));
     QVERIFY(isNear(localSgd.pace.stepsPerExchange, 10.0, 0.03));
-    QVERIFY(isNear(localSgd.pace.neededMbps, 1200.0, 0.02));
+    QVERIFY(isNear(localSgd.pace.neededMbps, 1.5 * 836.5, 0.01));
 
     // The server's link carries the models of all four workers.
-    QVERIFY(isNear(result.variants[2].pace.neededMbps, 3200.0, 0.02));
+    QVERIFY(isNear(result.variants[2].pace.neededMbps, 4 * 836.5, 0.01));
     QVERIFY(isNear(result.variants[2].pace.stepsPerExchange, 10.0, 0.03));
 }
 
@@ -162,7 +164,7 @@ void TestLargerModel::theResultHasOnlyWhatCarriesOver()
     const QString verdict = QString::fromStdString(result.verdict.str());
     QVERIFY2(verdict.startsWith("Model size 10 MB — Workers wait 0 % of the time with GoSGD (needs 8"),
              qPrintable(verdict));
-    QVERIFY2(verdict.contains("with All-reduce SGD (needs 1.2 Gbit/s)"), qPrintable(verdict));
+    QVERIFY2(verdict.contains("with All-reduce SGD (needs 1.25 Gbit/s)"), qPrintable(verdict));
     QCOMPARE(result.variants[1].name.str(), std::string("GoSGD, Model size 0.0026 MB"));
 
     const QString csv = QString::fromStdString(comparisonCsv(result));
@@ -182,21 +184,33 @@ void TestLargerModel::theResultHasOnlyWhatCarriesOver()
 void TestLargerModel::aVariedBandwidthIsTheAxis()
 {
     const ComparisonResult result =
-        compared(requestOf({"local-sgd"}, {"network.model_mb=100"}, {{"network.bandwidth_mbps", {"1200", "0"}}}));
+        compared(requestOf({"local-sgd"}, {"network.model_mb=100"}, {{"network.bandwidth_mbps", {"1255", "0"}}}));
     // With just the bandwidth that it needs, an exchange takes as long as the steps before it.
     QVERIFY(isNear(result.variants[0].waitedShare->mean, 0.5, 0.05));
     QCOMPARE(result.variants[1].pace.neededMbps, result.variants[0].pace.neededMbps);
-    QVERIFY(result.verdict.str().starts_with("Bandwidth 1200 Mbit/s — Workers wait "));
+    QVERIFY(result.verdict.str().starts_with("Bandwidth 1255 Mbit/s — Workers wait "));
     // An unlimited bandwidth has no place on the axis.
     const auto chart = std::get<report::LineFigure>(report::variantFigures(result).front());
     QCOMPARE(chart.lines.front().points.size(), std::size_t(1));
+}
+
+void TestLargerModel::aNoteSaysWhenMoreBandwidthCannotHelp()
+{
+    Settings settings{"network.model_mb=10", "network.latency_ms=5"};
+    QVERIFY(compared(requestOf({"local-sgd"}, settings)).notes.empty());
+    settings.emplace_back("network.packet_loss=0.01");
+    const std::vector<LocalizedText> notes = compared(requestOf({"local-sgd"}, settings)).notes;
+    QCOMPARE(notes.size(), std::size_t(1));
+    // Mathis's formula gives 14 Mbit/s.
+    const QString note = QString::fromStdString(notes.front().str());
+    QVERIFY2(note.contains(QRegularExpression("at most about 1[0-9] Mbit/s")), qPrintable(note));
 }
 
 void TestLargerModel::runsAreBoundedUnlessTheUserLimitsThem()
 {
     const Settings extreme{"network.model_mb=1e6", "workers.step_ms=1"};
     const Scenario bounded = planComparison(requestOf({"gosgd"}, extreme), load)->firstScenario;
-    QVERIFY(bounded.stop.steps > 0 && bounded.stop.steps <= 2'000'000);
+    QVERIFY(bounded.stop.steps > 0 && bounded.stop.steps <= 7'000'000);
     QVERIFY(bounded.stop.seconds / bounded.recordingEveryS < 3000.0);
     QVERIFY(bounded.workload != Workload::training);
 
@@ -224,8 +238,11 @@ void TestLargerModel::whatCannotCarryOverIsRefused()
     QVERIFY(refusalOf(requestOf({"gosgd"}, {"network.model_mb=100", "clock=live"})).contains("simulated clock"));
     QVERIFY(refusalOf(requestOf({"gosgd"}, large, {{"training.batch", {"4", "8"}}})).contains("trains no model"));
 
+    QVERIFY(refusalOf(requestOf({"gosgd"}, large, {{"stop.seconds", {"4", "8"}}})).contains("two ways"));
+
     const Result<Scenario> onRealPcs = makeDistributedScenario(scenarioFrom(kSlowLinks, large), {"A", "B"});
     QVERIFY(!onRealPcs && onRealPcs.error().str().starts_with("network.model_mb is not available"));
+    QVERIFY(!checkUsesOnlyBuiltIns(scenarioFrom(kSlowLinks, large)));  // A leader asks this before it waits for PCs.
     const QTemporaryDir dir;
     const Result<Study> study =
         runStudy({.folder = dir.path().toStdString(), .scenario = scenarioFrom(kSlowLinks, large), .load = load});
