@@ -219,6 +219,10 @@ LocalizedText describeSeedCount(int seeds)
 
 LocalizedText describeTimingLimits(const Scenario& scenario)
 {
+    if (scenario.network.modelMb > 0.0) {
+        return {GOSSIP_TEXT("No model of this size was run. The times follow from the assumed step time and network."),
+                {}};
+    }
     if (scenario.clock == Clock::simulated) {
         return {GOSSIP_TEXT("The training was really computed, but the durations of steps and transfers are "
                             "simulated. Use them to compare protocols, not to predict the time on your PCs."),
