@@ -683,7 +683,7 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     if (!result.isComplete) {
         result.verdict = undecidedVerdict(outcome);
     } else if (result.plan.hasLargerModel) {
-        result.verdict = compare::paceVerdict(result);
+        compare::addPaceVerdict(result);
     } else {
         decide(result, evidence, pointEvidence);
     }
