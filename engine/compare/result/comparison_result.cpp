@@ -401,8 +401,11 @@ VariantResult measureVariant(const ComparisonResult& comparison, const Trial& fi
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
     measureTarget(plan, rows, result, evidence);
     addVariantWarnings(rows, result);
-    const bool hasAllScores = !valuesBySeed(rows, &TrialResult::score).empty();
-    if (hasAllScores) {
+    const SeedValues scores = valuesBySeed(rows, &TrialResult::score);
+    if (plan.searches && !comparison.isComplete) {
+        // The window asks again after every run, and reading the predictions each time would slow the search down.
+        result.score = meanOverSeeds(scores, 1.0);
+    } else if (!scores.empty()) {
         const Result<void> read = readScores(plan, rows, folder, evidence);
         if (read) {
             result.score = compare::estimateOverSeeds(evidence.scores, evidence.testLabels);

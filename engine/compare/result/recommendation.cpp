@@ -99,9 +99,9 @@ std::optional<LocalizedText> higherRateExplanation(const ComparisonResult& resul
                                         *exchangeRateLabel(other.firstRun), formatRatio(trafficRatio)};
     const Difference gain = logTimeRatio(evidence, pointEvidence[densest]);
     if (gain.isSignificant && gain.mean > 0.0) {
-        arguments.emplace_back(formatTimeToTarget(other));
-        return LocalizedText{GOSSIP_TEXT("With %1, %2 saves traffic. At %3 it needs only %5 s, but sends %4 times as "
-                                         "much."),
+        arguments.emplace_back(formatPercent(1.0 - other.timeToTargetS->mean / own.timeToTargetS->mean, 0));
+        return LocalizedText{GOSSIP_TEXT("With %1, %2 is a compromise. At %3 it sends %4 times as much, and takes %5 "
+                                         "less time."),
                              arguments};
     }
     return LocalizedText{GOSSIP_TEXT("With %1, %2 is enough. At %3 it sends %4 times as much, and is not clearly "

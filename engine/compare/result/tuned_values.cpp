@@ -53,7 +53,9 @@ Settings settingsOfPoint(const ComparisonResult& result, int item)
     if (point == nullptr) {
         return {};
     }
-    return compare::settingsOf(compare::trialValues(result.plan, point->firstRun));
+    Settings settings = compare::settingsOf(compare::trialValues(result.plan, point->firstRun));
+    settings.front() = "protocol.id=" + point->variant.protocol;  // Without its quotes, it is easier to type.
+    return settings;
 }
 
 }  // namespace gossip

@@ -90,8 +90,8 @@ std::vector<TunedValues> neighborsOf(const TunedValues& center, bool isFarOff)
 {
     // Powers of two scale exactly, so a step there and back arrives at the very same number.
     std::vector<TunedValues> neighbors;
-    addScaledCopies(neighbors, center, &TunedValues::learningRate, {0.5, 2.0});
-    addScaledCopies(neighbors, center, &TunedValues::coupling, {0.5, 2.0});
+    addScaledCopies(neighbors, center, &TunedValues::learningRate, {2.0, 0.5});
+    addScaledCopies(neighbors, center, &TunedValues::coupling, {2.0, 0.5});
     if (isFarOff) {
         addScaledCopies(neighbors, center, &TunedValues::learningRate, {1.0 / 64, 1.0 / 8, 8.0, 64.0});
     }

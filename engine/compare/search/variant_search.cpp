@@ -28,7 +28,7 @@ constexpr double kAsGoodMargin = 0.1;
 constexpr std::size_t kMaxSettingsPerPoint = 30;
 /// A tuning run is hopeless once it has taken this many times as long as the slowest run of its point's best setting,
 /// or of the variant's best setting. The second factor is larger, because a slow point is still worth showing.
-constexpr double kCutoffWithinPoint = 1.5;
+constexpr double kCutoffWithinPoint = 1.25;
 constexpr double kCutoffAcrossPoints = 3.0;
 /// Keeps a cutoff off the round times of the evaluations, where it would race with a run's own end at the target.
 constexpr double kCutoffMarginS = 1e-4;
@@ -161,6 +161,10 @@ private:
             const bool isTried = std::ranges::count(point.tried, values, &TriedSetting::values) > 0;
             return isTried || !trialScenario(m_plan, trialWith(values));
         });
+        // If the first neighbor is better, the one on the other side is not needed, and would be the slowest run.
+        if (point.tried.size() == 1 && neighbors.size() > 1 && !point.best().score.hasNotLearned) {
+            neighbors.resize(1);
+        }
         return neighbors;
     }
 
@@ -305,8 +309,9 @@ private:
     /// \param planned  The number of the point's settings in this round.
     void expectRunsOf(std::size_t rung, std::size_t planned = 0)
     {
-        // A point usually takes its first setting, the neighbors of that, and one step further.
-        const std::size_t usual = 2 + neighborsOf(m_space.start, false).size();
+        // A point usually takes its first setting and the neighbors of that. The start is further from its best.
+        const std::size_t steps = rung == m_space.startRung ? 3 : 1;
+        const std::size_t usual = steps + neighborsOf(m_space.start, false).size();
         const std::size_t known = m_points[rung].tried.size() + planned;
         m_step.laterRuns += kSeedsPerSetting * (usual - std::min(usual, known)) + m_plan.seeds.size();
     }

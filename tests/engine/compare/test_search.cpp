@@ -189,8 +189,8 @@ void TestSearch::eachPointGetsItsOwnBestValues()
         const TunedValues& tuned = point.firstRun.tuned;
         QCOMPARE(std::pair(*tuned.learningRate, *tuned.coupling), best.at(*tuned.exchangeRate));
     }
-    QCOMPARE(settingsOfPoint(result, -1), (Settings{"protocol.id=\"easgd\"", "protocol.tau=10", "protocol.alpha=0.25",
-                                                    "training.learning_rate=1.6"}));
+    QCOMPARE(settingsOfPoint(result, -1),
+             (Settings{"protocol.id=easgd", "protocol.tau=10", "protocol.alpha=0.25", "training.learning_rate=1.6"}));
 }
 
 void TestSearch::theLeastTrafficAtAboutTheBestTimeIsRecommended()
@@ -301,7 +301,7 @@ void TestSearch::averagingHasNoLearningRate()
     const ComparisonResult result = InventedComparison(request, [&](const Trial& run) {
                                         return Fate{.quality = errors.at(*run.tuned.exchangeRate)};
                                     }).result();
-    QCOMPARE(settingsOfPoint(result, -1), (Settings{"protocol.id=\"gosgd\"", "protocol.probability=0.3"}));
+    QCOMPARE(settingsOfPoint(result, -1), (Settings{"protocol.id=gosgd", "protocol.probability=0.3"}));
 }
 
 void TestSearch::aTieGoesToLessTraffic()
