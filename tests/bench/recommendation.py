@@ -33,10 +33,10 @@ CASES = {
         "playground", ["network.latency_ms=30", "network.packet_loss=0.01", "stop.seconds=25", "stop.target_accuracy=0.9"],
         ["gosgd", "local-sgd"], [0.2, 0.4, 0.8, 1.6]),
     "Non-IID digits, 20 ms, 1 Mbit/s": (
-        DIGITS, ["network.latency_ms=20", "network.bandwidth_mbps=1", "stop.seconds=10", "stop.target_accuracy=0.9"],
+        DIGITS, ["network.latency_ms=20", "network.bandwidth_mbps=1", "stop.seconds=10", "stop.target_accuracy=0.8"],
         ["gosgd", "update-gossip", "local-sgd", "allreduce"], [0.1, 0.2, 0.4, 0.8, 1.6, 3.2]),
     "Non-IID digits, 2 ms, one straggler": (
-        DIGITS, ["network.latency_ms=2", "workers.speed=[0.25,1,1,1,1,1]", "stop.seconds=10", "stop.target_accuracy=0.9"],
+        DIGITS, ["network.latency_ms=2", "workers.speed=[0.25,1,1,1,1,1]", "stop.seconds=10", "stop.target_accuracy=0.8"],
         ["gosgd", "easgd"], [0.1, 0.2, 0.4, 0.8, 1.6]),
 }
 

@@ -586,12 +586,13 @@ void decide(ComparisonResult& result, const std::vector<VariantEvidence>& eviden
         result.recommended = advice.variant;
         result.verdict = advice.headline;
         result.explanation = advice.explanation;
-    } else {
-        result.explanation = compare::bandwidthAdvice(result);
     }
     const LocalizedText condition = verdictCondition(result);
     if (!condition.text.empty()) {
         result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, result.verdict}};
+    }
+    if (!result.plan.searches) {
+        compare::adviseOnBandwidth(result);
     }
 }
 

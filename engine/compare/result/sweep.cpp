@@ -93,10 +93,10 @@ std::vector<std::vector<std::size_t>> ComparisonResult::lines() const
     return all;
 }
 
-LocalizedText compare::bandwidthAdvice(const ComparisonResult& result)
+void compare::adviseOnBandwidth(ComparisonResult& result)
 {
     if (!result.sweptKey || result.plan.keys[*result.sweptKey] != kBandwidthKey || !result.ranksByTime) {
-        return {};
+        return;
     }
     std::vector<LocalizedText> needs;
     for (const std::vector<std::size_t>& line : result.lines()) {
@@ -106,10 +106,11 @@ LocalizedText compare::bandwidthAdvice(const ComparisonResult& result)
         }
     }
     if (needs.empty()) {
-        return {};
+        return;
     }
-    return {GOSSIP_TEXT("The lowest of these bandwidths that costs at most %1 more time: %2."),
-            {formatCompactPercent(kAcceptedDelay), joinedTexts(GOSSIP_TEXT("%1; %2"), needs)}};
+    result.verdict = {GOSSIP_TEXT("Bandwidth that is enough: %1."), {joinedTexts(GOSSIP_TEXT("%1; %2"), needs)}};
+    result.explanation = {GOSSIP_TEXT("That is the lowest of those tried that costs at most %1 more time."),
+                          {formatCompactPercent(kAcceptedDelay)}};
 }
 
 }  // namespace gossip

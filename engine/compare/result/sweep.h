@@ -12,7 +12,7 @@ namespace gossip::compare {
 /// See ComparisonResult::sweptKey.
 std::optional<std::size_t> sweptKeyOf(const ComparisonPlan& plan);
 
-/// If \p result sweeps the bandwidth, says how much of it each protocol needs. Otherwise the text is empty.
-LocalizedText bandwidthAdvice(const ComparisonResult& result);
+/// If \p result sweeps the bandwidth and the target is reached, replaces its verdict by how much each protocol needs.
+void adviseOnBandwidth(ComparisonResult& result);
 
 }  // namespace gossip::compare

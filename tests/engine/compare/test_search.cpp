@@ -365,7 +365,7 @@ void TestSearch::oneVariedNumberIsTheHorizontalAxis()
                             .seeds = {1}},
                            [&](const Trial& run) { return Fate{.timeS = timesS.at(run.variant)}; })
             .result();
-    QVERIFY(result.explanation.str().ends_with(": 1 Mbit/s for GoSGD; unlimited for All-reduce SGD."));
+    QVERIFY(result.verdict.str().ends_with(": 1 Mbit/s for GoSGD; unlimited for All-reduce SGD."));
     const report::LineFigure chart = chartOf(result);
     QCOMPARE(chart.x.scale, report::Axis::Scale::logarithmic);
     QCOMPARE(chart.lines.size(), std::size_t(2));
