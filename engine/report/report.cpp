@@ -331,19 +331,23 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         addParagraph(blocks, Paragraph::Kind::question, {comparisonQuestion(result)});
     }
     addParagraph(blocks, Paragraph::Kind::headline, result.headline());
+    const Section limitations = limitationsSection({.scenario = scenario,
+                                                    .run = run ? &*run : nullptr,
+                                                    .seeds = std::max(1, featured.runs),
+                                                    .settings = plan.hasLargerModel ? 1 : result.variants.size(),
+                                                    .isSynthetic = isSynthetic(scenario)});
     if (plan.searches) {
         addSearchResult(blocks, result);
+        addSection(blocks, limitations);  // A manager should read them, and has no use for the settings.
     } else {
         blocks.emplace_back(Description{scenario.description});
         addSection(blocks, comparisonResultsSection(result, faults));
     }
     addVariantRuleSections(blocks, result);
     addSection(blocks, comparisonSettingsSection(result, scenario, run));
-    addSection(blocks, limitationsSection({.scenario = scenario,
-                                           .run = run ? &*run : nullptr,
-                                           .seeds = std::max(1, featured.runs),
-                                           .settings = plan.hasLargerModel ? 1 : result.variants.size(),
-                                           .isSynthetic = isSynthetic(scenario)}));
+    if (!plan.searches) {
+        addSection(blocks, limitations);
+    }
     return document;
 }
 
