@@ -3,9 +3,11 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
+#include "engine/compare/plan/larger_model.h"
 #include "engine/core/text/format.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/report_format.h"
+#include "engine/report/search_report.h"
 #include "engine/report/sections.h"
 #include "engine/report/sites_result.h"
 #include "engine/report/study/study_report.h"
@@ -195,7 +197,7 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder)
 /// Returns the variant whose first run supplies the faults and the environment of a comparison's report.
 const VariantResult& featuredVariant(const ComparisonResult& result)
 {
-    return result.variants[result.leader.value_or(0)];
+    return result.variants[result.recommended.value_or(result.leader.value_or(0))];
 }
 
 /// Returns the settings in which the variants differ from the scenario, and the parameters of their protocols.
@@ -211,6 +213,11 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
     for (std::size_t i = 0; i < settings.size(); ++i) {
         const VariantResult& variant = result.variants[i];
         for (const EffectiveSetting& setting : settings[i]) {
+            // The tuned training settings of a protocol mean nothing where no model is trained.
+            const bool isAboutTraining = result.plan.hasLargerModel && setting.key.starts_with("training.");
+            if (isAboutTraining || compare::isRunSizeKey(result.plan, setting.key)) {
+                continue;
+            }
             const LocalizedText name{GOSSIP_TEXT("%1: %2"),
                                      {variant.name, settingLabel(variant.variant.protocol, setting.key)}};
             rows.push_back({{name, valueLabel(setting.key, setting.value), verbatim(setting.key)}});
@@ -221,6 +228,12 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
 
 LocalizedText comparisonQuestion(const ComparisonResult& result)
 {
+    if (result.plan.searches) {
+        return {GOSSIP_TEXT("What should we use?"), {}};
+    }
+    if (result.plan.hasLargerModel) {
+        return {GOSSIP_TEXT("How long would the workers wait, and what bandwidth do they need?"), {}};
+    }
     if (result.ranksByTime) {
         return {GOSSIP_TEXT("Which variant reaches the target accuracy first?"), {}};
     }
@@ -243,6 +256,15 @@ Section comparisonResultsSection(const ComparisonResult& result, const std::vect
         section.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }
     return section;
+}
+
+/// Appends what a manager needs besides the headline. It fits on the first page.
+void addSearchResult(Blocks& blocks, const ComparisonResult& result)
+{
+    blocks.emplace_back(assumptionsTable(result));
+    blocks.emplace_back(FigureRow{{searchFigure(result)}});
+    blocks.emplace_back(recommendationTable(result));
+    addParagraph(blocks, Paragraph::Kind::note, result.notes);
 }
 
 /// Appends the text of each rule once, even if several variants run it.
@@ -305,20 +327,27 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     }
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warnings);
-    if (hasRivals) {
+    if (hasRivals || plan.searches) {
         addParagraph(blocks, Paragraph::Kind::question, {comparisonQuestion(result)});
     }
-    addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
-    blocks.emplace_back(Description{scenario.description});
-
-    addSection(blocks, comparisonResultsSection(result, faults));
+    addParagraph(blocks, Paragraph::Kind::headline, result.headline());
+    const Section limitations = limitationsSection({.scenario = scenario,
+                                                    .run = run ? &*run : nullptr,
+                                                    .seeds = std::max(1, featured.runs),
+                                                    .settings = plan.hasLargerModel ? 1 : result.variants.size(),
+                                                    .isSynthetic = isSynthetic(scenario)});
+    if (plan.searches) {
+        addSearchResult(blocks, result);
+        addSection(blocks, limitations);  // A manager should read them, and has no use for the settings.
+    } else {
+        blocks.emplace_back(Description{scenario.description});
+        addSection(blocks, comparisonResultsSection(result, faults));
+    }
     addVariantRuleSections(blocks, result);
     addSection(blocks, comparisonSettingsSection(result, scenario, run));
-    addSection(blocks, limitationsSection({.scenario = scenario,
-                                           .run = run ? &*run : nullptr,
-                                           .seeds = std::max(1, featured.runs),
-                                           .settings = result.variants.size(),
-                                           .isSynthetic = isSynthetic(scenario)}));
+    if (!plan.searches) {
+        addSection(blocks, limitations);
+    }
     return document;
 }
 

@@ -20,6 +20,7 @@ Result<ComparisonPlan> planFromDraft(compare::PlanDraft& draft, const ScenarioRe
 {
     GOSSIP_TRY(compare::readIntoDraft(draft, resolver));
     GOSSIP_TRY(compare::settleSettings(draft));
+    GOSSIP_TRY(compare::settleLargerModel(draft));
     GOSSIP_TRY(compare::settleLimits(draft));
     GOSSIP_TRY(compare::completePlan(draft));
     return std::move(draft.plan);
@@ -97,11 +98,7 @@ Result<ComparisonPlan> compare::withMeasuredSettings(const ComparisonPlan& plan,
     const Json values = Json::parse(toJson(measured));
     const char* key = "workers.step_ms";
     setValueAtPath(document["scenario"], key, *findValue(values, key));
-    Result<ComparisonPlan> resolved = readComparison(document.dump(), ".");
-    if (resolved) {
-        resolved->runs = plan.runs;  // These may include a later round.
-    }
-    return resolved;
+    return readComparison(document.dump(), ".");
 }
 
 }  // namespace gossip

@@ -50,7 +50,7 @@ Result<void> normalizeVariantSettings(PlanDraft& draft, VariantDraft& variant)
     Json kept{{"protocol.id", variant.protocol}};
     for (const auto& item : variant.settings.items()) {
         const std::string key = keyOfSetting(item.key());
-        const bool isSetByPlan = key == "seed" || (key == kLearningRateKey && draft.plan.tunes());
+        const bool isSetByPlan = key == "seed" || (key == kLearningRateKey && draft.plan.searches);
         if (isSetByPlan) {
             return setInTwoWays(key);
         }
@@ -188,9 +188,7 @@ Result<void> checkEffects(PlanDraft& draft)
         draft.notes.findReplacedTuning(*draft.original, scenarios);
     }
     // The variants of a stored plan are settled. Refusing or dropping a value now would part the plan from its runs.
-    const bool isUnchangedStoredPlan =
-        draft.isStoredPlan() && draft.commonSettings.empty() && !draft.file.contains("vary");
-    if (isUnchangedStoredPlan) {
+    if (draft.isUnchangedStoredPlan()) {
         return {};
     }
 

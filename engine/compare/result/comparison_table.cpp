@@ -5,6 +5,8 @@
 #include "engine/core/text/csv_header.h"
 #include "engine/run/folder/csv_builder.h"
 
+#include <algorithm>
+
 namespace gossip {
 
 namespace {
@@ -17,6 +19,16 @@ Json variedValueCell(const std::string& key, const std::string& json)
     }
     const Json value = Json::parse(json);
     return value.is_string() ? Json(compare::valueText(key, json)) : value;
+}
+
+Json numberOrNull(std::optional<double> value)
+{
+    return value ? Json(*value) : Json();
+}
+
+bool hasTunedValues(const ComparisonPlan& plan)
+{
+    return std::ranges::any_of(plan.runs, [](const Trial& run) { return run.tuned != TunedValues(); });
 }
 
 /// Adds the columns \p name, \p name_low and \p name_high to \p row.
@@ -37,6 +49,30 @@ void addEstimateColumns(Json& row, const std::string& name, const std::optional<
     row[name + "_high"] = high;
 }
 
+/// Adds the columns of a comparison with a larger model to \p row.
+void addPaceColumns(Json& row, const VariantResult& result)
+{
+    row["runs"] = result.runs;
+    addEstimateColumns(row, "waited_share", result.waitedShare);
+    row["steps_per_s"] = numberOrNull(result.pace.stepsPerS);
+    row["steps_per_exchange"] = numberOrNull(result.pace.stepsPerExchange);
+    row["bytes_per_s"] = numberOrNull(result.pace.bytesPerS);
+    row["needed_mbps"] = numberOrNull(result.pace.neededMbps);
+}
+
+/// Returns the warnings and notes of a variant as one text.
+std::string remarksText(const VariantResult& result)
+{
+    std::string text;
+    for (const LocalizedText& remark : result.remarks()) {
+        if (!text.empty()) {
+            text += ' ';
+        }
+        text += remark.str();
+    }
+    return text;
+}
+
 /// Returns one row of comparison.csv as an object, in which a missing value is null.
 Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
 {
@@ -44,11 +80,17 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
         row[plan.keys[i]] = variedValueCell(plan.keys[i], result.variant.values[i]);
     }
-    if (result.firstRun.learningRate) {
-        row[compare::kLearningRateKey] = *result.firstRun.learningRate;
+    if (plan.hasLargerModel) {
+        addPaceColumns(row, result);
+        row["warnings"] = remarksText(result);
+        return row;
     }
-    if (plan.searches) {
-        row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
+    if (hasTunedValues(plan)) {
+        const Trial& run = result.firstRun;
+        row["recommended"] = int(!plan.searches || plan.recommended[run.variant] == run.tuned);
+        row[compare::kLearningRateKey] = numberOrNull(run.tuned.learningRate);
+        row["exchange_rate"] = numberOrNull(run.tuned.exchangeRate);
+        row["coupling"] = numberOrNull(run.tuned.coupling);
     }
     row["traffic_budget"] =
         result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
@@ -66,14 +108,7 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     addEstimateColumns(row, "bytes_to_target", result.bytesToTarget);
     addEstimateColumns(row, "time_to_target_s", result.timeToTargetS);
     addEstimateColumns(row, "averaged_time_to_target_s", result.averagedTimeToTargetS);
-    std::string warnings;
-    for (const LocalizedText& warning : result.remarks()) {
-        if (!warnings.empty()) {
-            warnings += ' ';
-        }
-        warnings += warning.str();
-    }
-    row["warnings"] = warnings;
+    row["warnings"] = remarksText(result);
     return row;
 }
 
@@ -83,6 +118,30 @@ std::string csvCellText(const Json& value)
         return {};
     }
     return value.is_string() ? value.get<std::string>() : value.dump();
+}
+
+/// Returns the measured points of a search, variant by variant.
+std::vector<const VariantResult*> measuredPoints(const ComparisonResult& result)
+{
+    std::vector<const VariantResult*> points;
+    for (std::size_t variant = 0; variant < result.variants.size(); ++variant) {
+        for (const std::size_t point : result.pointsOf(variant)) {
+            points.push_back(&result.points[point]);
+        }
+    }
+    return points;
+}
+
+/// Returns variantRowJson() with the lists that a table cannot hold.
+Json variantJson(const ComparisonPlan& plan, const VariantResult& variant)
+{
+    Json row = variantRowJson(plan, variant);
+    row["settings"] = compare::settingsOf(compare::trialValues(plan, variant.firstRun));
+    row["times_to_accuracy"] = Json::array();
+    for (const auto& [timeS, accuracy] : variant.timesToAccuracy) {
+        row["times_to_accuracy"].push_back({timeS.mean, accuracy});
+    }
+    return row;
 }
 
 }  // namespace
@@ -95,9 +154,15 @@ std::string comparisonCsv(const ComparisonResult& result)
     for (const auto& column : header.items()) {
         columns.push_back(column.key());
     }
+    std::vector<const VariantResult*> rows = measuredPoints(result);
+    if (!result.plan.searches) {
+        for (const VariantResult& variant : result.variants) {
+            rows.push_back(&variant);
+        }
+    }
     CsvBuilder csv;
-    for (const VariantResult& variant : result.variants) {
-        for (const Json& value : variantRowJson(result.plan, variant)) {
+    for (const VariantResult* row : rows) {
+        for (const Json& value : variantRowJson(result.plan, *row)) {
             csv.field(csvCellText(value));
         }
         csv.endLine();
@@ -110,13 +175,20 @@ std::string comparisonJson(const ComparisonResult& result)
     Json document{{"schema_version", 1},
                   {"is_complete", result.isComplete},
                   {"verdict", result.verdict.str()},
+                  {"explanation", result.explanation.str()},
                   {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
                   {"notes", Json::array()},
                   {"seeds", result.plan.seeds},
                   {"variants", Json::array()}};
     for (const VariantResult& variant : result.variants) {
-        document["variants"].push_back(variantRowJson(result.plan, variant));
-        document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
+        document["variants"].push_back(variantJson(result.plan, variant));
+    }
+    if (result.plan.searches) {
+        document["recommended"] = result.recommended ? Json(result.variants[*result.recommended].name.str()) : Json();
+        document["points"] = Json::array();
+        for (const VariantResult* point : measuredPoints(result)) {
+            document["points"].push_back(variantJson(result.plan, *point));
+        }
     }
     for (const LocalizedText& note : result.notes) {
         document["notes"].push_back(note.str());
