@@ -20,8 +20,8 @@ LARGE = "model.layers=" + json.dumps([*HIDDEN, *HIDDEN, {"kind": "linear", "unit
 LARGE_MB = 4e-6 * 121794
 
 
-def execute(cli, arguments, settings, table):
-    """Runs a command on the playground, and returns its CPU seconds and the rows of one of its tables."""
+def execute(cli, arguments, settings):
+    """Runs a command on the playground, and returns its CPU seconds and the rows of its tables by their names."""
     options = [word for setting in settings for word in ("--set", setting)]
     with tempfile.TemporaryDirectory() as parent:
         folder = Path(parent) / "out"
@@ -29,21 +29,29 @@ def execute(cli, arguments, settings, table):
         subprocess.run([cli, arguments[0], "playground", *arguments[1:], *options, "--threads", "1", "-q", "-o", folder],
                        check=True, stdout=subprocess.DEVNULL)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
-        with open(folder / table, encoding="utf-8-sig") as file:
-            return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, list(csv.DictReader(file))
+        tables = {path.stem: list(csv.DictReader(path.read_text(encoding="utf-8-sig").splitlines()))
+                  for path in folder.glob("*.csv")}
+        return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, tables
+
+
+def delivered_bytes_per_s(end):
+    """In a short run, many of the bytes that count as sent are still queued at the end."""
+    delivered_share = int(end["messages_delivered"]) / int(end["messages_sent"])
+    return delivered_share * int(end["bytes_sent"]) / float(end["time_s"])
 
 
 def print_check(cli):
     print("| Network | Protocol | Idle time, real | forecast | Traffic in MB/s, real | forecast |\n|---|---|--:|--:|--:|--:|")
-    command = ["compare", "--protocols", ",".join(PROTOCOLS), "--seeds", "1-3", "--equal", "epochs"]
+    command = ["compare", "--protocols", ",".join(PROTOCOLS), "--seeds", "1,2", "--equal", "epochs"]
     rarely = ["stop.seconds=0", "stop.steps=6000", "recording.every_s=3600", "evaluation.every_s=3600"]
     for name, network in NETWORKS.items():
-        _, runs = execute(cli, command, [*network, LARGE, *rarely], "runs.csv")
-        _, forecasts = execute(cli, command, [*network, f"network.model_mb={LARGE_MB}"], "comparison.csv")
-        for forecast in forecasts:
-            own = [run for run in runs if run["protocol"] == forecast["protocol"]]
+        _, real = execute(cli, command, [*network, LARGE, *rarely])
+        ends = {row["run"]: row for row in real["curves"]}
+        _, charged = execute(cli, command, [*network, f"network.model_mb={LARGE_MB}"])
+        for forecast in charged["comparison"]:
+            own = [run for run in real["runs"] if run["protocol"] == forecast["protocol"]]
             idle = statistics.mean(float(run["waited_share"]) for run in own)
-            traffic = statistics.mean(float(run["bytes_sent"]) / float(run["time_s"]) for run in own)
+            traffic = statistics.mean(delivered_bytes_per_s(ends[run["run"]]) for run in own)
             print(f"| {name} | {forecast['variant']} | {100 * idle:.1f} % | {100 * float(forecast['waited_share']):.1f} % "
                   f"| {traffic / 1e6:.2f} | {float(forecast['bytes_per_s']) / 1e6:.2f} |")
 
@@ -51,11 +59,11 @@ def print_check(cli):
 def print_cost(cli):
     print("\n| CPU seconds | real size | 4,000 MB |\n|---|--:|--:|")
     steps = ["stop.seconds=0", "stop.steps=12000", "clock=simulated"]
-    commands = {"Comparison of the five protocols": (["compare", "--protocols", ",".join(PROTOCOLS), "--equal", "epochs"], [], "runs.csv"),
-                "Single run of GoSGD": (["run"], [], "metrics.csv"),
-                "Single run of all-reduce": (["run"], ["protocol.id=allreduce"], "metrics.csv")}
-    for name, (command, settings, table) in commands.items():
-        seconds = [execute(cli, command, [*steps, *settings, f"network.model_mb={size}"], table)[0] for size in (0, 4000)]
+    commands = {"Comparison of the five protocols": (["compare", "--protocols", ",".join(PROTOCOLS), "--seeds", "1,2", "--equal", "epochs"], []),
+                "Single run of GoSGD": (["run"], []),
+                "Single run of all-reduce": (["run"], ["protocol.id=allreduce"])}
+    for name, (command, settings) in commands.items():
+        seconds = [execute(cli, command, [*steps, *settings, f"network.model_mb={size}"])[0] for size in (0, 4000)]
         print(f"| {name} | {seconds[0]:.1f} | {seconds[1]:.1f} |")
 
 
