@@ -63,6 +63,9 @@ struct RandomSettings {
                 field.path == "seed" || field.path == "clock" || field.path == "protocol.batch_multiple") {
                 continue;
             }
+            if (field.path == "network.model_mb") {  // A comparison then replaces the training.
+                continue;
+            }
             values.push_back(field.path + "=" + pick(candidates));
             const Result<Scenario> after = parseScenario(editedFile());
             if (!after || !std::ranges::all_of(values, [&](auto& each) { return hasEffect(*after, keyOf(each)); })) {

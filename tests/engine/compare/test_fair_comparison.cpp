@@ -167,9 +167,10 @@ void TestFairComparison::protocolsMeetOnTheLastNetworkThatHasResults()
         }
         return verdictOfPlan(plan, times);
     };
-    QCOMPARE(verdictIf(3.0), "Message loss 30 % — A winner needs at least three seeds: the time to 50 % is 3.0 s for "
-                             "GoSGD and 6.0 s for D-PSGD.");
-    QVERIFY2(verdictIf(-1.0).startsWith("Message loss 0 % — "), qPrintable(verdictIf(-1.0)));
+    QCOMPARE(verdictIf(3.0),
+             "Dropped messages 30 % — A winner needs at least three seeds: the time to 50 % is 3.0 s for "
+             "GoSGD and 6.0 s for D-PSGD.");
+    QVERIFY2(verdictIf(-1.0).startsWith("Dropped messages 0 % — "), qPrintable(verdictIf(-1.0)));
 }
 
 void TestFairComparison::allVariantsGetTheSameTime()
@@ -215,7 +216,7 @@ void TestFairComparison::aSearchTimesItsResultsOnTheTestData()
 {
     const QTemporaryDir dir;
     const Settings settings{"training.learning_rate=0.01", "stop.steps=800", "evaluation.goal=0.8",
-                            "dataset.split.validation_share=0.2"};
+                            "evaluation.every_s=0.1", "dataset.split.validation_share=0.2"};
     const ComparisonOutcome outcome = *run(
         {.scenario = documentFrom(kDigitRun, settings), .protocols = {"allreduce"}, .seeds = {1, 2}, .tunes = true},
         dir);

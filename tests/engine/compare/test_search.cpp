@@ -178,12 +178,13 @@ void TestSearch::eachPointGetsItsOwnBestValues()
     // The longer the period, the lower the best learning rate and the stronger the best coupling.
     const std::map<double, std::pair<double, double>> best{
         {1, {6.4, 0.0625}}, {3, {3.2, 0.125}}, {10, {1.6, 0.25}}, {30, {0.4, 0.5}}, {100, {0.2, 1.0}}};
-    const ComparisonResult result =
-        InventedComparison(searchOf({"easgd"}), [&](const Trial& run) {
-            const auto [rate, coupling] = best.at(*run.tuned.exchangeRate);
-            return Fate{.timeS = (10.0 + *run.tuned.exchangeRate / 20.0) * penalty(run.tuned.learningRate, rate) *
-                                 penalty(run.tuned.coupling, coupling)};
-        }).result();
+    const World world = [&best](const Trial& run) {
+        const auto [rate, coupling] = best.at(*run.tuned.exchangeRate);
+        const double bestS = 10.0 + *run.tuned.exchangeRate / 20.0;
+        const double timeS = bestS * penalty(run.tuned.learningRate, rate) * penalty(run.tuned.coupling, coupling);
+        return Fate{.timeS = timeS, .quality = 1.0 - timeS / 1000.0};  // The quality guides runs that are cut off.
+    };
+    const ComparisonResult result = InventedComparison(searchOf({"easgd"}), world).result();
     QCOMPARE(result.points.size(), best.size());
     for (const VariantResult& point : result.points) {
         const TunedValues& tuned = point.firstRun.tuned;

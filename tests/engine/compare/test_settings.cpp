@@ -239,7 +239,7 @@ void TestSettings::aComparisonNamesTheSettingsThatDiffer()
     const char* overruled = R"("vary": {"network.loss": [0, 0.5]},
         "set": ["faults=[{\"at_s\": 0.25, \"kind\": \"network\", \"loss\": 0.1}]"])";
     QCOMPARE(notesOf(planOf(smallComparison(overruled))),
-             std::string("Message loss: from 0.25 s on, a scheduled change gives all variants the same value.\n"));
+             std::string("Dropped messages: from 0.25 s on, a scheduled change gives all variants the same value.\n"));
 }
 
 void TestSettings::aSetProbabilityIsNotReplacedToMatchTraffic()
