@@ -75,7 +75,7 @@ Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
     ComparisonOutcome outcome;
     GOSSIP_TRY_ASSIGN(outcome.plan, compare::readPlan(folder));
     if (outcome.plan.searches && compare::isOfEarlierVersion(folder)) {
-        compare::adoptEarlierTuning(outcome.plan, folder);
+        GOSSIP_TRY(compare::adoptEarlierTuning(outcome.plan, folder));
     }
     compare::RowReader reader;
     // The folder stores only the first round of the plan. Each later round follows from the rows before it.

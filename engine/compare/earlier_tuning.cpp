@@ -35,11 +35,12 @@ std::optional<Trial> chosenTrialIn(const ComparisonPlan& plan, CellsByColumn cel
 
 }  // namespace
 
-void adoptEarlierTuning(ComparisonPlan& plan, const std::string& folder)
+Result<void> adoptEarlierTuning(ComparisonPlan& plan, const std::string& folder)
 {
     plan.searches = false;
-    plan.runs.clear();
     plan.recommended.clear();
+    GOSSIP_TRY(planFirstRound(plan));  // This sets the first scenario and the number of runs.
+    plan.runs.clear();
     CsvReader table(folder + "/runs.csv");
     table.next();
     const std::vector<std::string> columns = table.fields();
@@ -52,7 +53,7 @@ void adoptEarlierTuning(ComparisonPlan& plan, const std::string& folder)
             addTrial(plan, *run);
         }
     }
-    plan.totalRuns = plan.variants.size() * plan.seeds.size();
+    return {};
 }
 
 }  // namespace gossip::compare

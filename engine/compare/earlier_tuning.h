@@ -9,6 +9,6 @@
 namespace gossip::compare {
 
 /// Turns the stored \p plan into one without a search, whose runs are those that runs.csv in \p folder marks as chosen.
-void adoptEarlierTuning(ComparisonPlan& plan, const std::string& folder);
+Result<void> adoptEarlierTuning(ComparisonPlan& plan, const std::string& folder);
 
 }  // namespace gossip::compare
