@@ -103,6 +103,20 @@ AxisMap rangeOf(const report::Axis& axis, const std::vector<double>& values, boo
     return map;
 }
 
+/// Widens \p map, so that the outermost markers do not lie on its ends. Zero and the limits of \p axis stay.
+AxisMap withMargins(AxisMap map, const report::Axis& axis)
+{
+    constexpr double kMarginShare = 0.07;
+    if (map.scale == AxisScale::logarithmic) {
+        const double factor = std::pow(map.high / map.low, kMarginShare);
+        map.low = axis.minimum.value_or(map.low / factor);
+        map.high = axis.maximum.value_or(map.high * factor);
+    } else if (!axis.isPercent) {
+        map.high = axis.maximum.value_or(map.high + kMarginShare * (map.high - map.low));
+    }
+    return map;
+}
+
 /// Returns the y value up to which \p point needs room. A very wide interval is cut off, so that it does not flatten
 /// the lines.
 double topToShow(const report::Point& point)
@@ -195,6 +209,11 @@ void Axes::fit(const report::LineFigure& figure)
             }
         }
     }
+    for (const report::Marker& marker : figure.markers) {
+        xs.push_back(marker.point.x);
+        ys.push_back(topToShow(marker.point));
+        highestInFront = std::max(highestInFront, ys.back());
+    }
     if (highestInFront > 0.0) {  // Lines in the background may extend the y axis only by a limited factor.
         // A larger factor shows more of an earlier run that went far higher, but flattens the lines in front.
         const double factor = figure.y.scale == AxisScale::logarithmic ? 100.0 : 3.0;
@@ -204,6 +223,9 @@ void Axes::fit(const report::LineFigure& figure)
     }
     x = rangeOf(figure.x, xs, false);
     y = rangeOf(figure.y, ys, true);
+    if (!figure.markers.empty()) {
+        x = withMargins(x, figure.x);
+    }
 }
 
 void Axes::place(const QRectF& area)

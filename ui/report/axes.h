@@ -29,7 +29,7 @@ struct Axes {
     AxisMap x;
     AxisMap y;
 
-    /// Chooses the ranges that show the lines of \p figure.
+    /// Chooses the ranges that show the lines and markers of \p figure.
     void fit(const report::LineFigure& figure);
     /// Puts the axes around \p area, with as many ticks as it has room for. Call fit() first.
     void place(const QRectF& area);

@@ -33,6 +33,7 @@ void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas);
 void fillWithHeat(const std::vector<QPointF>& polygon, double share, Canvas& canvas);
 /// Returns the corners as a closed path, which ends with its first point.
 std::vector<QPointF> cornersOf(const QRectF& box);
+std::vector<QPointF> circleAround(const QPointF& center, double radius);  ///< Likewise a closed path.
 /// Draws the legend of the heat scale in the last row of \p rect.
 void drawHeatLegend(const report::HeatLegend& legend, const QRectF& rect, const FigureContext& context);
 

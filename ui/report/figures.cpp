@@ -7,6 +7,8 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <cmath>
+#include <numbers>
 
 namespace gossip::ui {
 
@@ -130,6 +132,17 @@ void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot,
 std::vector<QPointF> cornersOf(const QRectF& box)
 {
     return {box.topLeft(), box.topRight(), box.bottomRight(), box.bottomLeft(), box.topLeft()};
+}
+
+std::vector<QPointF> circleAround(const QPointF& center, double radius)
+{
+    constexpr int kCorners = 20;
+    std::vector<QPointF> points;
+    for (int i = 0; i <= kCorners; ++i) {
+        const double angle = 2.0 * std::numbers::pi * i / kCorners;
+        points.push_back(center + radius * QPointF(std::cos(angle), std::sin(angle)));
+    }
+    return points;
 }
 
 void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas)

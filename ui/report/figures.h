@@ -15,8 +15,9 @@ namespace gossip::ui {
 struct FigureContext {
     Canvas& canvas;
     TextOf text;
-    int highlightedItem = -1;  ///< The `item` of the cell to outline, or -1.
+    int highlightedItem = -1;  ///< The `item` of the cell or marker to highlight, or -1.
     int highlightedLine = -1;  ///< The index of a line, or -1. The other lines are faded.
+    int selectedItem = -1;     ///< The `item` of the marker that the user has selected, or -1.
 };
 
 /// Where the parts of a figure were drawn.
@@ -30,9 +31,10 @@ struct FigureLayout : Axes {
         std::size_t line = 0;
         std::size_t point = 0;
     };
-    std::vector<Area> items;      ///< The cells that the user can point at, by their `item`.
-    std::vector<Area> labels;     ///< The labels of the lines, by the index of the line.
-    std::vector<Sample> samples;  ///< The points of the labeled lines.
+    std::vector<Area> items;           ///< The cells or markers that the user can point at, by their `item`.
+    std::vector<Area> labels;          ///< The labels of the lines, by the index of the line.
+    std::vector<Sample> samples;       ///< The points of the labeled lines.
+    std::vector<QRectF> markerLabels;  ///< The labels of the markers for which there was room.
 };
 
 /// The preferred and the minimum height of a figure at a given width.

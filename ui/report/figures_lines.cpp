@@ -2,10 +2,10 @@
 #include "ui/report/figure_parts.h"
 
 #include "ui/plot_layout/label_layout.h"
+#include "ui/report/figures_markers.h"
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
 
 namespace gossip::ui {
 
@@ -31,15 +31,10 @@ std::vector<std::size_t> labeledLines(const report::LineFigure& figure)
     return labeled;
 }
 
-std::vector<QPointF> circleAround(const QPointF& center, double radius)
+/// Markers belong to no line, so they keep the lines in one panel.
+bool hasPanelPerLine(const report::LineFigure& figure)
 {
-    constexpr int kCorners = 20;
-    std::vector<QPointF> points;
-    for (int i = 0; i <= kCorners; ++i) {
-        const double angle = 2.0 * std::numbers::pi * i / kCorners;
-        points.push_back(center + radius * QPointF(std::cos(angle), std::sin(angle)));
-    }
-    return points;
+    return figure.markers.empty() && labeledLines(figure).size() > kMaxLinesPerPanel;
 }
 
 /// Lays out and draws one line chart.
@@ -65,7 +60,7 @@ public:
         const double minTickWidth = m_figure.y.title.text.empty() ? 12.0 : 22.0;
         const double tickWidth = std::max(minTickWidth, widestTick(m_figure.y, m_layout.y, m_context.text));
         area.setLeft(area.left() + tickWidth + 5.0);
-        if (hasPanelPerLine()) {
+        if (hasPanelPerLine(m_figure)) {
             drawPanels(area);
         } else {
             drawSinglePanel(area);
@@ -76,8 +71,6 @@ public:
     }
 
 private:
-    [[nodiscard]] bool hasPanelPerLine() const { return m_labeled.size() > kMaxLinesPerPanel; }
-
     [[nodiscard]] bool isOtherLineHighlighted(std::size_t line) const
     {
         return m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine;
@@ -96,10 +89,25 @@ private:
         for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
             drawLine(line, isOtherLineHighlighted(line));
         }
-        drawEndLabels();
+        if (m_figure.markers.empty()) {
+            drawEndLabels();
+        } else {
+            drawMarkersAndLabels();
+        }
         if (m_figure.targetLine) {
             drawTargetName(*m_figure.targetLine);
         }
+    }
+
+    /// Lines through markers end at different places, so their names stand there if they can.
+    void drawMarkersAndLabels()
+    {
+        MarkerPainter markers(m_figure, m_layout, m_rect.right(), m_context);
+        markers.drawMarkers();
+        if (!markers.drawLineNames(m_labeled)) {
+            drawEndLabels();
+        }
+        markers.drawLabels();
     }
 
     /// Writes the name below the target line if a curve ends above it, and otherwise above it.
@@ -168,7 +176,7 @@ private:
         const report::Line& line = m_figure.lines[index];
         Stroke stroke = strokeOf(line);
         // In a panel of its own a line needs no dashes, which would hide it among the gray ones.
-        if (hasPanelPerLine()) {
+        if (hasPanelPerLine(m_figure)) {
             stroke.dashes.clear();
         }
         stroke.opacity = isFaded ? 0.2 : 1.0;
@@ -235,7 +243,7 @@ private:
 FigureHeight bodyHeight(const report::LineFigure& figure, double width, const TextOf&)
 {
     const std::size_t lines = labeledLines(figure).size();
-    if (lines > kMaxLinesPerPanel) {
+    if (hasPanelPerLine(figure)) {
         // This estimates the grid of drawPanels(). A panel of 115 × 64 points has the aspect ratio that it aims for,
         // and the 28 points are for the margins and for the labels and the title of the x axis.
         const double rows = std::ceil(double(lines) / std::max(2.0, std::floor(width / 115.0)));

@@ -29,6 +29,22 @@ report::LineFigure chartOf(int lines)
     return chart;
 }
 
+/// Returns a line through \p count markers, whose items count from 10.
+report::LineFigure markedChartOf(int count)
+{
+    report::LineFigure chart{
+        {}, {.title = literalText("Traffic"), .scale = report::Axis::Scale::logarithmic}, {literalText("Time")}, {}};
+    chart.lines.push_back({literalText("GoSGD"), report::ColorRole::gossip, {}});
+    for (int i = 0; i < count; ++i) {
+        chart.lines[0].points.push_back({1.0 + i, 10.0});
+        chart.markers.push_back({.point = {1.0 + i, 10.0, ConfidenceInterval{8.0, 12.0}},
+                                 .colorRole = report::ColorRole::gossip,
+                                 .label = literalText(QStringLiteral("Setting %1").arg(i)),
+                                 .item = 10 + i});
+    }
+    return chart;
+}
+
 int pixelsOf(QWidget& widget, const QColor& color)
 {
     const QImage image = widget.grab().toImage();
@@ -53,6 +69,9 @@ private Q_SLOTS:
     void aLineInTheBackgroundDoesNotFlattenTheOthers();
     void aLogarithmicAxisStaysFinite();
     void axisValuesAreWrittenPlainly();
+    void markersAreDrawnInsideTheAxes();
+    void markersAreLabeledWhereThereIsRoom();
+    void aMarkerIsSelectedWithTheMouseOrTheKeys();
 
 private:
     std::unique_ptr<ThemeStore> m_store;
@@ -126,6 +145,54 @@ void TestPlotView::axisValuesAreWrittenPlainly()
     QCOMPARE(axisValueText({}, 1234.4, 3, japanese), QStringLiteral("1234"));
     QCOMPARE(axisValueText({}, 2e6, 6, japanese), QStringLiteral("2000000"));
     QCOMPARE(axisValueText({.isBytes = true}, -1.2e6, 3, japanese), QStringLiteral("-1.2 MB"));
+}
+
+void TestPlotView::markersAreDrawnInsideTheAxes()
+{
+    report::LineFigure chart = markedChartOf(2);
+    chart.markers.push_back({.point = {500.0, 70.0}, .colorRole = report::ColorRole::allReduce, .item = 0});
+    PlotView view;
+    view.resize(900, 400);
+    view.setFigure(chart);
+    QVERIFY(pixelsOf(view, reportColor("allReduce", theme().dark)) > 20);
+    const FigureLayout& layout = view.figureLayout();
+    QVERIFY(layout.x.low < 1.0 && layout.x.high > 500.0 && layout.y.high >= 70.0);
+}
+
+void TestPlotView::markersAreLabeledWhereThereIsRoom()
+{
+    PlotView view;
+    view.resize(900, 400);
+    view.setFigure(markedChartOf(3));
+    QCOMPARE(view.figureLayout().markerLabels.size(), std::size_t(3));
+
+    view.setFigure(markedChartOf(40));
+    std::vector<QRectF> texts = view.figureLayout().markerLabels;
+    QVERIFY(texts.size() > 3 && texts.size() < 40);
+    texts.push_back(view.figureLayout().labels.at(0).rect);
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+        for (std::size_t j = 0; j < i; ++j) {
+            QVERIFY(!texts[i].intersects(texts[j]));
+        }
+    }
+}
+
+void TestPlotView::aMarkerIsSelectedWithTheMouseOrTheKeys()
+{
+    PlotView view;
+    view.resize(900, 400);
+    view.setFigure(markedChartOf(3));
+    const QPoint second = view.itemRect(11).center().toPoint();
+    QCOMPARE(view.toolTipAt(second), "GoSGD\nSetting 1\nTime: 10\n95 % confidence interval: 8 to 12\nTraffic: 2");
+    const QImage unselected = view.grab().toImage();
+    QTest::mouseClick(&view, Qt::LeftButton, {}, second);
+    QCOMPARE(view.selectedMarker(), 11);
+    QVERIFY(view.grab().toImage() != unselected);
+    QTest::keyClick(&view, Qt::Key_Right);
+    QCOMPARE(view.selectedMarker(), 12);
+    QVERIFY(view.accessibleDescription().contains("Setting 2"));
+    QTest::keyClick(&view, Qt::Key_Escape);
+    QCOMPARE(view.selectedMarker(), -1);
 }
 
 QTEST_MAIN(TestPlotView)

@@ -33,26 +33,29 @@ QString figureText(const LocalizedText& text)
     return text.text.empty() ? QString() : engineText(text);
 }
 
-/// Returns the ID of the topmost area that contains \p at.
+/// Returns the ID of the area that contains \p at. Of overlapping ones, that is the one with the nearest center.
 std::optional<int> areaAt(const std::vector<FigureLayout::Area>& areas, const QPointF& at)
 {
-    for (auto area = areas.rbegin(); area != areas.rend(); ++area) {
-        if (area->rect.contains(at)) {
-            return area->id;
+    std::optional<int> nearest;
+    double least = std::numeric_limits<double>::infinity();
+    for (const FigureLayout::Area& area : areas) {
+        const double distance = QLineF(area.rect.center(), at).length();
+        if (area.rect.contains(at) && distance < least) {
+            nearest = area.id;
+            least = distance;
         }
     }
-    return std::nullopt;
+    return nearest;
 }
 
-/// Returns the name of a line and the coordinates of one of its points, with its confidence interval if it has one.
-QString pointToolTip(const report::LineFigure& chart, const FigureLayout::Sample& sample)
+/// Returns the \p names of a point and its coordinates, with its confidence interval if it has one.
+QString pointToolTip(const report::LineFigure& chart, QStringList names, const report::Point& point)
 {
-    const report::Line& line = chart.lines[sample.line];
-    const report::Point& point = line.points[sample.point];
     const auto valueOn = [](const report::Axis& axis, double value) {
         return axisValueText(axis, value, kPlotToolTipDigits, figureText);
     };
-    QStringList rows{figureText(line.name)};
+    QStringList rows = std::move(names);
+    rows.removeAll(QString());
     rows << PlotView::tr("%1: %2").arg(figureText(chart.y.title), valueOn(chart.y, point.y));
     if (point.interval) {
         rows << PlotView::tr("95 % confidence interval: %1 to %2")
@@ -60,6 +63,20 @@ QString pointToolTip(const report::LineFigure& chart, const FigureLayout::Sample
     }
     rows << PlotView::tr("%1: %2").arg(figureText(chart.x.title), valueOn(chart.x, point.x));
     return rows.join(QLatin1Char('\n'));
+}
+
+/// Returns the name of the line on which \p marker lies, or an empty string.
+QString lineNameAt(const report::LineFigure& chart, const report::Marker& marker)
+{
+    const auto isAtMarker = [&marker](const report::Point& point) {
+        return point.x == marker.point.x && point.y == marker.point.y;
+    };
+    for (const report::Line& line : chart.lines) {
+        if (std::ranges::any_of(line.points, isAtMarker)) {
+            return figureText(line.name);
+        }
+    }
+    return {};
 }
 
 /// Returns the unit vector in which an arrow key points, or nothing for any other key.
@@ -99,6 +116,9 @@ void PlotView::setFigure(report::Figure figure)
     const QSize before = minimumSizeHint();
     m_figure = std::move(figure);
     m_layoutSize.reset();
+    if (const auto* chart = std::get_if<report::LineFigure>(&m_figure)) {
+        setFocusPolicy(chart->markers.empty() ? Qt::NoFocus : Qt::StrongFocus);
+    }
     if (minimumSizeHint() != before) {
         updateGeometry();
     }
@@ -113,10 +133,33 @@ void PlotView::setItemText(std::function<QString(int)> itemText)
 void PlotView::setCurrentItem(int item)
 {
     m_currentItem = item;
-    if (m_itemText) {
-        setAccessibleDescription(item >= 0 ? m_itemText(item) : QString());
-    }
+    setAccessibleDescription(item >= 0 ? itemText(item) : QString());
     update();
+}
+
+/// Returns the marker that has \p item, or null.
+const report::Marker* PlotView::markerOf(int item) const
+{
+    const auto* chart = std::get_if<report::LineFigure>(&m_figure);
+    if (chart == nullptr || item < 0) {
+        return nullptr;
+    }
+    const auto found = std::ranges::find(chart->markers, item, &report::Marker::item);
+    return found == chart->markers.end() ? nullptr : &*found;
+}
+
+int PlotView::selectedMarker() const
+{
+    return markerOf(m_currentItem) != nullptr ? m_currentItem : -1;
+}
+
+QString PlotView::itemText(int item) const
+{
+    if (const report::Marker* marker = markerOf(item)) {
+        const auto& chart = std::get<report::LineFigure>(m_figure);
+        return pointToolTip(chart, {lineNameAt(chart, *marker), figureText(marker->label)}, marker->point);
+    }
+    return m_itemText ? m_itemText(item) : QString();
 }
 
 double PlotView::pixelsPerPoint() const
@@ -130,7 +173,8 @@ void PlotView::draw(Canvas& canvas) const
     const bool showsCurrentItem = hasFocus() && m_hoveredItem < 0;
     const int item = showsCurrentItem ? m_currentItem : m_hoveredItem;
     m_layoutSize = QSizeF(size()) / pixelsPerPoint();
-    m_layout = drawFigure(m_figure, {QPointF(), *m_layoutSize}, {canvas, figureText, item, m_hoveredLine});
+    m_layout =
+        drawFigure(m_figure, {QPointF(), *m_layoutSize}, {canvas, figureText, item, m_hoveredLine, selectedMarker()});
 }
 
 const FigureLayout& PlotView::figureLayout() const
@@ -220,7 +264,7 @@ const FigureLayout::Sample* PlotView::sampleAt(const QPointF& position) const
 QString PlotView::toolTipAt(const QPointF& position) const
 {
     if (const std::optional<int> item = itemAt(position)) {
-        return m_itemText ? m_itemText(*item) : QString();
+        return itemText(*item);
     }
     // Only line charts have labels and samples.
     const auto* chart = std::get_if<report::LineFigure>(&m_figure);
@@ -228,7 +272,8 @@ QString PlotView::toolTipAt(const QPointF& position) const
         return figureText(chart->lines[std::size_t(*line)].name);  // The label may be shortened.
     }
     if (const FigureLayout::Sample* sample = sampleAt(position)) {
-        return pointToolTip(*chart, *sample);
+        const report::Line& line = chart->lines[sample->line];
+        return pointToolTip(*chart, {figureText(line.name)}, line.points[sample->point]);
     }
     return {};
 }
@@ -266,6 +311,14 @@ void PlotView::mouseMoveEvent(QMouseEvent* event)
     hover(itemAt(event->position()).value_or(-1), line.value_or(-1));
 }
 
+void PlotView::mousePressEvent(QMouseEvent* event)
+{
+    if (std::holds_alternative<report::LineFigure>(m_figure)) {
+        setCurrentItem(itemAt(event->position()).value_or(-1));
+    }
+    QWidget::mousePressEvent(event);
+}
+
 void PlotView::leaveEvent(QEvent*)
 {
     hover(-1, -1);
@@ -298,6 +351,8 @@ void PlotView::keyPressEvent(QKeyEvent* event)
     const std::optional<QPointF> direction = arrowKeyDirection(event->key());
     if (direction && !figureLayout().items.empty()) {
         moveCurrentItem(*direction);
+    } else if (event->key() == Qt::Key_Escape && selectedMarker() >= 0) {
+        setCurrentItem(-1);
     } else {
         QWidget::keyPressEvent(event);
     }

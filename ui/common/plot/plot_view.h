@@ -14,6 +14,7 @@ namespace gossip::ui {
 
 /// Shows a report::Figure in the window's theme. Pointing at a line highlights it and shows its value in a tooltip. The
 /// pointer or the arrow keys highlight an item, which is a cell of a heat map, identified by its HeatMap::Cell::item.
+/// Markers are items too. A click or the arrow keys select one, and a click beside them or Esc selects none.
 ///
 /// Three units are in use. The widget and its events use pixels. The figure is laid out in points, each of which is
 /// pixelsPerPoint() pixels long. A Canvas takes points, and paints kUnitsPerPoint painter units for each.
@@ -28,11 +29,13 @@ public:
 
     void setFigure(report::Figure figure);
     [[nodiscard]] const report::Figure& figure() const { return m_figure; }
-    /// Sets the function that describes an item in tooltips and for screen readers.
+    /// Sets the function that describes a cell in tooltips and for screen readers.
     void setItemText(std::function<QString(int item)> itemText);
 
     /// Sets the item that is highlighted while the view has the focus, or none for -1.
     void setCurrentItem(int item);
+    /// Returns the Marker::item of the selected marker, or -1. A marker stays selected without the focus.
+    [[nodiscard]] int selectedMarker() const;
 
     /// Returns where the parts of the figure are. Multiply by pixelsPerPoint() to get widget coordinates.
     [[nodiscard]] const FigureLayout& figureLayout() const;
@@ -49,6 +52,7 @@ protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
@@ -56,6 +60,8 @@ private:
     void draw(Canvas& canvas) const;
     void hover(int item, int line);
     void moveCurrentItem(const QPointF& direction);
+    [[nodiscard]] const report::Marker* markerOf(int item) const;
+    [[nodiscard]] QString itemText(int item) const;
     [[nodiscard]] std::optional<int> itemAt(const QPointF& position) const;
     [[nodiscard]] std::optional<int> labelAt(const QPointF& position) const;
     [[nodiscard]] const FigureLayout::Sample* sampleAt(const QPointF& position) const;
