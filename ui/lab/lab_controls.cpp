@@ -15,6 +15,7 @@
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
+#include "ui/lab/settings/network_dialog.h"
 #include "ui/lab/value_slider.h"
 
 #include <QComboBox>
@@ -35,6 +36,7 @@ constexpr int kMaxLabWorkers = 1000;
 // The scenario keys that have a slider.
 constexpr auto kTauSliderKey = "protocol.tau";
 constexpr auto kProbabilitySliderKey = "protocol.probability";
+constexpr auto kPacketLossSliderKey = "network.packet_loss";
 constexpr auto kLossSliderKey = "network.loss";
 constexpr auto kLatencySliderKey = "network.latency_ms";
 constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
@@ -221,14 +223,19 @@ void LabControls::addSliders()
     }
     addSlider(tr("Gossip probability"), kProbabilitySliderKey, probabilities, compactPercentText);
     // The two sliders above are not in m_rows, because they also depend on the protocol; refreshSliders() shows them.
+    m_rows[LabControl::packetLoss] =
+        addSlider(tr("Packet loss"), kPacketLossSliderKey,
+                  {0.0, 0.001, 0.002, 0.005, 0.01, 0.02, 0.03, 0.05, 0.07, 0.1}, RunTexts::lossShare);
     m_rows[LabControl::loss] =
-        addSlider(tr("Message loss"), kLossSliderKey,
-                  {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, compactPercentText);
+        addSlider(tr("Dropped messages"), kLossSliderKey,
+                  {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, RunTexts::lossShare);
     m_rows[LabControl::latency] = addSlider(
         tr("Latency"), kLatencySliderKey, {0, 1, 5, 10, 15, 20, 30, 50, 100, 200, 500, 1000, 2000}, RunTexts::latency);
     // A bandwidth of 0 is unlimited, so it comes last.
     m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), kBandwidthSliderKey,
                                               {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
+    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink(m_lab.settings(), this);
+    m_column->addWidget(m_rows[LabControl::myNetwork], 0, Qt::AlignLeft);
 }
 
 void LabControls::addFaultButtons()
@@ -293,8 +300,21 @@ bool LabControls::isShown(LabControl control) const
         return m_shownControls->contains(control);
     }
     using enum LabControl;
-    const bool needsSimulatedNetwork = std::set{rival, clock, loss, latency, bandwidth}.contains(control);
+    if (control == loss && !dropsMessages()) {
+        return false;
+    }
+    const bool needsSimulatedNetwork =
+        std::set{rival, clock, packetLoss, loss, latency, bandwidth, myNetwork}.contains(control);
     return !needsSimulatedNetwork || m_lab.pcs().place() != LabPlace::leading;
+}
+
+/// Also returns true while the slider has the focus, so that it does not vanish when the user moves it to zero.
+bool LabControls::dropsMessages() const
+{
+    const LabRunPtr run = m_lab.runInProgress();
+    const bool dropsInRun = run && run->latest().status.network.loss > 0.0;
+    const bool isInUse = m_rows.at(LabControl::loss)->isAncestorOf(window()->focusWidget());
+    return m_lab.settings().scenario().network.loss > 0.0 || dropsInRun || isInUse;
 }
 
 bool LabControls::isRace() const
@@ -403,7 +423,9 @@ void LabControls::refreshFromRun()
     if (mainRun && mainRun->hasStarted() && changesItsOwnSettings(*mainRun)) {
         const RunStatus& status = mainRun->latest().status;
         m_sliders.at(kProbabilitySliderKey)->showValue(status.probability);
+        m_sliders.at(kPacketLossSliderKey)->showValue(status.network.packetLoss);
         m_sliders.at(kLossSliderKey)->showValue(status.network.loss);
+        m_sliders.at(kLossSliderKey)->setVisible(isShown(LabControl::loss));
         m_sliders.at(kLatencySliderKey)->showValue(status.network.latencyMs);
         m_sliders.at(kBandwidthSliderKey)->showValue(status.network.bandwidthMbps);
     }

@@ -21,7 +21,8 @@ class LabSession;
 class ValueSlider;
 enum class LabFault;
 
-/// The parts of the Lab's left column. `exchangeRate` is the gossip probability or the steps between rounds.
+/// The parts of the Lab's left column. `exchangeRate` is the gossip probability or the steps between rounds, and
+/// `loss` the share of dropped messages.
 enum class LabControl {
     example,
     protocol,
@@ -29,9 +30,11 @@ enum class LabControl {
     workers,
     clock,
     exchangeRate,
+    packetLoss,
     loss,
     latency,
     bandwidth,
+    myNetwork,
     faults,
     allSettings
 };
@@ -74,6 +77,7 @@ private:
     void refreshSliders();
     void refreshWorkerCount();
     void disableFixedSettings();
+    [[nodiscard]] bool dropsMessages() const;
     [[nodiscard]] bool isRace() const;
     [[nodiscard]] std::vector<int> targetsOf(LabFault fault) const;  ///< Empty if the fault cannot be injected now.
     [[nodiscard]] bool isShown(LabControl control) const;

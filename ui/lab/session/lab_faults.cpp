@@ -145,6 +145,8 @@ std::optional<Fault> settingCommand(const Scenario& scenario, const std::string&
     if (path == "protocol.probability") {
         command.kind = FaultKind::probability;
         command.probability = initialExchangeProbability(scenario.protocol).value_or(0.0);
+    } else if (path == "network.packet_loss") {
+        command.packetLoss = scenario.network.packetLoss;
     } else if (path == "network.loss") {
         command.loss = scenario.network.loss;
     } else if (path == "network.latency_ms") {

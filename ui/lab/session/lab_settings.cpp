@@ -128,6 +128,25 @@ QString LabSettings::setField(const std::string& path, const std::string& json)
     return {};
 }
 
+QString LabSettings::setNetwork(const MeasuredNetwork& network)
+{
+    const Scenario before = scenario();
+    const bool isResized = network.workers != before.workers.count;
+    const ScenarioDocument base = isResized ? beforeResizing(m_document, m_experiment) : m_document;
+    const Result<ScenarioDocument> edited = base.with(settingsFor(network, before));
+    if (!edited) {
+        return engineText(edited.error());
+    }
+    m_document = *edited;
+    for (const std::string& key : differingKeys(edited->scenario(), before)) {
+        if (const std::optional<Fault> command = settingCommand(scenario(), key)) {
+            Q_EMIT liveKeyChanged(*command);
+        }
+    }
+    Q_EMIT replaced();
+    return {};
+}
+
 std::string LabSettings::rivalProtocol() const
 {
     if (m_chosenRival == scenario().protocol.id || m_pcs.place() == LabPlace::leading) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/measured_network.h"
 #include "engine/scenario/scenario_document.h"
 
 #include <QObject>
@@ -38,10 +39,12 @@ public:
     void setDocument(const ScenarioDocument& document);
     /// Like setDocument(), for a change that the map does not depend on. The selected run stays on it.
     void adjustDocument(const ScenarioDocument& document);
-    /// Changes one key; see withField(). The gossip probability and the network's loss, latency and bandwidth also
+    /// Changes one key; see withField(). The gossip probability and the network's losses, latency and bandwidth also
     /// act on the run in progress.
     /// \return A translated error, or an empty string on success.
     QString setField(const std::string& path, const std::string& json);
+    /// Like setField(), for all keys that describe \p network. On failure, none of them changes.
+    QString setNetwork(const MeasuredNetwork& network);
 
     /// Returns the protocol that the next run races against. It is empty if the user has chosen none or the run's own,
     /// and on several PCs, where there are no races.

@@ -23,11 +23,11 @@ constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow 
 constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
 constexpr double kMinStandstillS = 1.0;
 
-/// A slider's network command sets only one of loss, latency and bandwidth, so the first two tell all three apart.
+/// A slider's network command sets only one of the two losses, latency and bandwidth, so three tell all four apart.
 bool changesSameSetting(const Fault& a, const Fault& b)
 {
-    return a.kind == b.kind && a.loss.has_value() == b.loss.has_value() &&
-           a.latencyMs.has_value() == b.latencyMs.has_value();
+    return a.kind == b.kind && a.packetLoss.has_value() == b.packetLoss.has_value() &&
+           a.loss.has_value() == b.loss.has_value() && a.latencyMs.has_value() == b.latencyMs.has_value();
 }
 
 bool isAtStandstill(const RunStatus& status)
@@ -56,6 +56,45 @@ QString RunTexts::latency(double milliseconds)
 QString RunTexts::bandwidth(double mbps)
 {
     return mbps > 0.0 ? tr("%1 Mbit/s").arg(numberText(mbps, 5)) : tr("unlimited");
+}
+
+QString RunTexts::packetLoss(double share)
+{
+    return tr("%1 packet loss").arg(lossShare(share));
+}
+
+QString RunTexts::droppedMessages(double share)
+{
+    return tr("%1 dropped messages").arg(lossShare(share));
+}
+
+/// A packet loss of 0.05 % matters on a long link, so one decimal is not enough.
+QString RunTexts::lossShare(double share)
+{
+    constexpr double kSmallShare = 0.01;
+    if (share >= kSmallShare) {
+        return compactPercentText(share);
+    }
+    return withLocalPercentSigns(numberText(100.0 * share, 2) + QStringLiteral(" %"));
+}
+
+QString RunTexts::network(const Scenario& scenario)
+{
+    const NetworkSpec& links = scenario.network;
+    QStringList parts = {tr("%1 workers").arg(scenario.workers.count), latency(links.latencyMs)};
+    if (scenario.workers.count == 1) {
+        parts.front() = tr("1 worker");
+    }
+    if (links.packetLoss > 0.0) {
+        parts << packetLoss(links.packetLoss);
+    }
+    if (links.loss > 0.0) {
+        parts << droppedMessages(links.loss);
+    }
+    if (links.bandwidthMbps > 0.0) {
+        parts << bandwidth(links.bandwidthMbps);
+    }
+    return parts.join(tr(", ", "between the differences of a run"));
 }
 
 QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
@@ -87,8 +126,11 @@ QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
     if (fault.kind == FaultKind::probability) {
         return tr("p = %1").arg(compactPercentText(fault.probability));
     }
+    if (fault.kind == FaultKind::network && fault.packetLoss) {
+        return packetLoss(*fault.packetLoss);
+    }
     if (fault.kind == FaultKind::network && fault.loss) {
-        return tr("loss %1").arg(compactPercentText(*fault.loss));
+        return droppedMessages(*fault.loss);
     }
     if (fault.kind == FaultKind::network && fault.latencyMs) {
         return latency(*fault.latencyMs);

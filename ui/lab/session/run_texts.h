@@ -47,12 +47,17 @@ public:
     static QString state(const LabRun& run);
     /// Returns the name of a replica for a heading, such as "Factory A", "Worker 3" or "Server".
     static QString replicaTitle(const Scenario& scenario, int replica);
+    /// Describes the workers and their links, such as "6 workers, 30 ms, 1 % packet loss".
+    static QString network(const Scenario& scenario);
 
     /// These format the values of the sliders.
     static QString latency(double milliseconds);
     static QString bandwidth(double mbps);
+    static QString lossShare(double share);
 
 private:
+    static QString packetLoss(double share);
+    static QString droppedMessages(double share);
     static QString protocolKind(const std::string& id);
     static QString settingText(const Scenario& scenario, const std::string& key);
     static QString markLabel(const Fault& fault, const Scenario& scenario);

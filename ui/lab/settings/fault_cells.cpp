@@ -89,7 +89,7 @@ void setFaultValues(QJsonObject& fault, const QString& text)
 QString initialFaultValues(const FaultKindInfo& kind)
 {
     for (const auto& [field, text] :
-         {std::pair(FaultField::factor, "factor: 4"), std::pair(FaultField::linkSettings, "loss: 0.5"),
+         {std::pair(FaultField::factor, "factor: 4"), std::pair(FaultField::linkSettings, "packet_loss: 0.03"),
           std::pair(FaultField::probability, "probability: 0.1"), std::pair(FaultField::mode, "mode: noise")}) {
         if (kind.takes(field)) {
             return QString::fromLatin1(text);

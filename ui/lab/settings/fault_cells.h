@@ -9,7 +9,7 @@
 /// Converts between a fault, as it is written in a scenario file, and the cells of its row in the FaultTable.
 namespace gossip::ui {
 
-/// The column `value` holds all keys that have no column of their own, such as "latency_ms: 200, loss: 0.5".
+/// The column `value` holds all keys that have no column of their own, such as "latency_ms: 200, packet_loss: 0.03".
 enum class FaultColumn { time, kind, workers, duration, value };
 
 /// Treats a missing or unknown kind as a crash.

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/measured_network.h"
+
+#include "engine/core/text/format.h"
+#include "engine/scenario/key_labels.h"
+#include "engine/scenario/scenario_validation.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+/// Nobody measures more digits than these, and they keep the files readable.
+constexpr int kMeasuredDigits = 6;
+
+std::string measuredSetting(const std::string& key, double value)
+{
+    return key + "=" + formatSignificant(value, kMeasuredDigits);
+}
+
+bool givesStepTime(const WorkersSpec& workers)
+{
+    return workers.stepMs > 0.0 && !workers.measureStep;
+}
+
+/// Adds the settings that make the times of \p scenario \p factor times as long. A time of 0 is none, and stays.
+void addStretchedTimes(Settings& settings, const Scenario& scenario, double factor)
+{
+    for (const auto& [key, seconds] :
+         {std::pair("stop.seconds", scenario.stop.seconds), std::pair("evaluation.every_s", scenario.evaluation.everyS),
+          std::pair("recording.every_s", scenario.recordingEveryS)}) {
+        if (seconds > 0.0) {
+            const FieldInfo field = describeKey(key);
+            settings.push_back(measuredSetting(key, std::clamp(factor * seconds, field.minimum, field.maximum)));
+        }
+    }
+}
+
+}  // namespace
+
+MeasuredNetwork measuredNetworkOf(const Scenario& scenario)
+{
+    const double arriving = 1.0 - scenario.network.packetLoss;
+    const WorkersSpec& workers = scenario.workers;
+    return {.roundTripMs = 2.0 * scenario.network.latencyMs,
+            .pingLoss = 1.0 - arriving * arriving,
+            .bandwidthMbps = scenario.network.bandwidthMbps,
+            .workers = workers.count,
+            .stepMs = givesStepTime(workers) ? workers.stepMs : defaultStepMs(Clock::simulated)};
+}
+
+Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario)
+{
+    Settings settings = {measuredSetting("network.latency_ms", network.roundTripMs / 2.0),
+                         measuredSetting("network.packet_loss", 1.0 - std::sqrt(1.0 - network.pingLoss)),
+                         measuredSetting("network.bandwidth_mbps", network.bandwidthMbps),
+                         measuredSetting("workers.step_ms", network.stepMs)};
+    if (network.workers != scenario.workers.count) {
+        settings.push_back("workers.count=" + std::to_string(network.workers));
+    }
+    if (givesStepTime(scenario.workers) && network.stepMs != scenario.workers.stepMs) {
+        addStretchedTimes(settings, scenario, network.stepMs / scenario.workers.stepMs);
+    }
+    return settings;
+}
+
+}  // namespace gossip

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/scenario/scenario_document.h"
+
+/// Converts between what people measure between their sites and the keys of a scenario. All functions are thread-safe.
+namespace gossip {
+
+/// A real network and its workers. What `ping` prints covers both directions, whereas a scenario's keys cover one.
+struct MeasuredNetwork {
+    double roundTripMs = 0.0;
+    double pingLoss = 0.0;       ///< The fraction of pings without an answer, from 0 to 1.
+    double bandwidthMbps = 0.0;  ///< See NetworkSpec::bandwidthMbps.
+    int workers = 1;
+    double stepMs = 0.0;  ///< The duration of one training step.
+};
+
+/// Returns what would be measured in \p scenario. If that gives no step time, it is the simulated clock's default.
+MeasuredNetwork measuredNetworkOf(const Scenario& scenario);
+
+/// Returns the settings that give \p scenario the \p network on all its links. The latency is half of the round trip.
+/// A ping needs two packets to arrive, so the packet loss is 1 − √(1 − pingLoss). With another step time, the
+/// duration and the intervals of the run change in proportion, so that it still has as many steps.
+/// ScenarioDocument::with() refuses the settings if a value is impossible.
+Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario);
+
+}  // namespace gossip
