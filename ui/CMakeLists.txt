@@ -46,7 +46,7 @@ gossip_ui_module(lab lab/charts lab/demo lab/inspect lab/map lab/playground lab/
 gossip_ui_module(data data/import data/review data/study
     MODULES ${shared})
 gossip_ui_module(compare
-    MODULES ${shared} gossip_ui_lab_session)
+    MODULES ${shared} gossip_ui_lab_session gossip_ui_lab)
 gossip_ui_module(lessons
     MODULES ${shared} gossip_ui_lab_session gossip_ui_lab)
 gossip_ui_module(pcs

@@ -96,6 +96,16 @@ void BlockView::setBlocks(report::Blocks blocks)
     refresh();
 }
 
+int BlockView::selectedMarker() const
+{
+    for (const PlotView* chart : findChildren<PlotView*>()) {
+        if (chart->selectedMarker() >= 0) {
+            return chart->selectedMarker();
+        }
+    }
+    return -1;
+}
+
 void BlockView::refresh()
 {
     m_filled = 0;
@@ -204,6 +214,7 @@ void BlockView::add(const report::FigureRow& row)
         auto* chart = nextWidget<PlotView>();
         chart->setAccessibleName(tr("Chart of the results"));
         chart->setFigure(figure);
+        connect(chart, &PlotView::currentItemChanged, this, &BlockView::selectionChanged, Qt::UniqueConnection);
         m_column->setStretchFactor(chart, 1);
     }
 }

@@ -24,6 +24,11 @@ public:
 
     /// A table that stays in its place keeps its focus, selection and scroll position.
     void setBlocks(report::Blocks blocks);
+    /// Returns the Marker::item that the user has selected in a chart, or -1.
+    [[nodiscard]] int selectedMarker() const;
+
+Q_SIGNALS:
+    void selectionChanged();
 
 private:
     void refresh();

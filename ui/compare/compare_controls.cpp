@@ -5,19 +5,22 @@
 #include "engine/scenario/key_labels.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/forms/choice_box.h"
+#include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/session/common_protocols.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
+#include "ui/lab/settings/network_dialog.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
-#include <QComboBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
-#include <QSpinBox>
-#include <QStandardItemModel>
+#include <QRadioButton>
 
 #include <algorithm>
 #include <utility>
@@ -33,7 +36,8 @@ QWidget* makeFormGroup(QBoxLayout::Direction direction, const QList<QWidget*>& p
     box->setContentsMargins({});
     box->setSpacing(5);
     for (QWidget* part : parts) {
-        box->addWidget(part);
+        const bool isLink = part->property("role") == QLatin1String("link");
+        box->addWidget(part, 0, isLink ? Qt::AlignLeft : Qt::Alignment());
     }
     return group;
 }
@@ -45,125 +49,130 @@ QLabel* makeFormLabel(const QString& text)
     return label;
 }
 
-QWidget* makeFormField(const QString& name, QWidget* editor, QBoxLayout::Direction direction)
+/// A synchronous protocol is compared with gossip, and any other with all-reduce.
+std::string defaultRivalOf(const std::string& protocolId)
 {
-    editor->setAccessibleName(name);
-    return makeFormGroup(direction, {makeFormLabel(name), editor});
+    return findProtocol(protocolId)->barrier ? "gosgd" : "allreduce";
 }
 
-bool isCommonProtocol(const std::string& id)
+/// Returns the name for a button or a menu, where a single ampersand would mark a shortcut.
+QString listedName(const ListedProtocol& protocol)
 {
-    return std::ranges::find(kCommonProtocols, id) != kCommonProtocols.end();
+    if (protocol.rule) {
+        return protocol.rule->name().replace(u'&', QStringLiteral("&&"));
+    }
+    return protocolText(protocol.id);
 }
 
 }  // namespace
 
-CompareControls::CompareControls(CompareForm& form, QWidget* origin, QWidget* parent) : QFrame(parent), m_form(form)
+CompareControls::CompareControls(CompareForm& form, LabSession& lab, QWidget* parent)
+    : QFrame(parent),
+      m_form(form),
+      m_lab(lab),
+      m_origin(makePlainLabel({}, "muted")),
+      m_networkLink(NetworkDialog::makeLink(lab.settings(), this)),
+      m_race(makePlainLabel({}, "muted"))
 {
     setRole(this, "sidebar");
+    m_origin->setToolTip(tr("Comparisons repeat the Lab's selected run with its faults and slider changes, or use the "
+                            "settings that you have changed since. They run in simulated time."));
+    m_protocols = makeProtocols();
+    m_setting = makeSetting();
+    m_modelStepTime = makeModelStepTime();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 12, 16, 8);
-    column->setSpacing(14);
-    column->addWidget(origin);
-
-    column->addWidget(makeFormField(tr("What to vary"), makeVaryChoice(), QBoxLayout::TopToBottom));
-
-    m_protocols = makeProtocols();
-    m_traffic = makeTraffic();
-    m_settings = {makeSetting(form.settings[0], tr("Setting"), tr("Values")),
-                  makeSetting(form.settings[1], tr("Second setting"), tr("Values of the second setting"))};
-    m_tuning = makeTuning();
-    for (QWidget* group : {m_protocols, m_traffic, m_settings[0], m_settings[1], m_tuning}) {
+    column->setSpacing(18);
+    column->addWidget(makeFormGroup(QBoxLayout::TopToBottom, {m_origin, m_networkLink}));
+    column->addWidget(makeQuestions());
+    for (QWidget* group : QList<QWidget*>{m_race, m_setting, m_modelStepTime, m_protocols}) {
         column->addWidget(group);
     }
-
-    column->addWidget(makeFormField(tr("Number of seeds"), makeSeedCount(), QBoxLayout::LeftToRight));
     column->addStretch();
+    connect(&lab, &LabSession::settingsChanged, this, &CompareControls::refresh);
+    connect(&lab, &LabSession::runsChanged, this, &CompareControls::refresh);
+    showSetting();
     refresh();
 }
 
-QWidget* CompareControls::makeVaryChoice()
+void CompareControls::showEvent(QShowEvent*)
 {
-    auto* vary = new QComboBox;
-    vary->addItem(tr("Protocol"), int(CompareForm::Vary::protocol));
-    vary->addItem(tr("One setting"), int(CompareForm::Vary::oneSetting));
-    vary->addItem(tr("Two settings"), int(CompareForm::Vary::twoSettings));
-    vary->addItem(tr("Protocol and latency"), int(CompareForm::Vary::protocolAndLatency));
-    vary->addItem(tr("Protocol and message loss"), int(CompareForm::Vary::protocolAndLoss));
-    vary->setCurrentIndex(vary->findData(int(m_form.vary)));
-    connect(vary, &QComboBox::activated, this, [this, vary](int index) {
-        m_form.vary = CompareForm::Vary(vary->itemData(index).toInt());
-        refresh();
-    });
-    return vary;
+    refresh();  // The run in progress may have received further faults.
 }
 
-QWidget* CompareControls::makeTuning()
+QWidget* CompareControls::makeQuestions()
 {
-    auto* tuning = new QCheckBox(tr("Tune each variant first"));
-    tuning->setChecked(m_form.tunes);
-    tuning->setToolTip(
-        tr("Searches for each variant's best learning rate and exchange rate with the first seed. This takes longer."));
-    connect(tuning, &QCheckBox::toggled, this, [this](bool isChecked) { m_form.tunes = isChecked; });
-    connect(tuning, &QCheckBox::toggled, this, &CompareControls::edited);
-    return tuning;
-}
-
-QWidget* CompareControls::makeSeedCount()
-{
-    auto* seeds = new QSpinBox;
-    seeds->setRange(1, int(kMaxSeeds));
-    seeds->setValue(m_form.seeds);
-    seeds->setToolTip(tr("Each variant runs once per seed. A winner needs at least three seeds."));
-    connect(seeds, &QSpinBox::valueChanged, this, [this](int count) { m_form.seeds = count; });
-    connect(seeds, &QSpinBox::valueChanged, this, &CompareControls::edited);
-    return seeds;
+    using Question = CompareForm::Question;
+    QList<QWidget*> parts = {makeFormLabel(tr("Question"))};
+    for (const auto& [question, text] :
+         {std::pair(Question::luck, tr("Was it luck?")), std::pair(Question::recommendation, tr("What should we use?")),
+          std::pair(Question::whatIf, tr("What if … changes?"))}) {
+        auto* button = new QRadioButton(text);
+        button->setChecked(question == m_form.question);
+        connect(button, &QRadioButton::clicked, this, [this, chosen = question] {
+            m_form.question = chosen;
+            refresh();
+        });
+        parts << button;
+    }
+    return makeFormGroup(QBoxLayout::TopToBottom, parts);
 }
 
 QWidget* CompareControls::makeProtocols()
 {
-    QList<QWidget*> parts;
-    for (const std::string id : kCommonProtocols) {
-        auto* box = new QCheckBox(protocolText(id));
-        box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // A long name must not widen the column.
-        box->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(findProtocol(id)->help)));
-        box->setObjectName(id.c_str());
-        connect(box, &QCheckBox::toggled, this, [this, id](bool isChecked) { selectProtocol(id, isChecked); });
-        parts << box;
+    QWidget* list = makeFormGroup(QBoxLayout::TopToBottom, {});
+    m_checkBoxes = static_cast<QBoxLayout*>(list->layout());
+    for (std::size_t i = 0; i < m_form.protocols.size(); ++i) {
+        addCheckBox(i);
     }
-    m_more = new QPushButton;
-    setRole(m_more, "menu");
-    m_more->setMenu(new QMenu(m_more));
-    for (const ProtocolInfo& protocol : protocols()) {
-        if (!isCommonProtocol(protocol.id)) {
-            QAction* action = m_more->menu()->addAction(protocolText(protocol.id));
-            action->setCheckable(true);
-            action->setObjectName(protocol.id.c_str());
-            connect(action, &QAction::toggled, this,
-                    [this, id = protocol.id](bool isChecked) { selectProtocol(id, isChecked); });
-        }
-    }
-    m_rules = new QPushButton;
-    setRole(m_rules, "menu");
-    m_rules->setMenu(new QMenu(m_rules));
-    m_rules->setToolTip(
-        tr("Adds earlier versions of your rule, or rules from files. Of a scenario file, only the rule is taken."));
-    connect(m_rules->menu(), &QMenu::aboutToShow, this, &CompareControls::fillRules);
-    parts << m_rules << m_more;
-    return makeFormGroup(QBoxLayout::TopToBottom, parts);
+    auto* add = new QPushButton(tr("Add a protocol or rule…"));
+    setRole(add, "link");
+    auto* menu = new QMenu(add);
+    add->setMenu(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillAdditions(*menu); });
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Protocols")), list, add});
 }
 
-void CompareControls::fillRules()
+void CompareControls::addCheckBox(std::size_t index)
 {
-    QMenu* menu = m_rules->menu();
-    menu->clear();
-    menu->addAction(tr("Add files…"), this, &CompareControls::addRuleFiles);
-    menu->addSeparator();
+    const ListedProtocol& protocol = m_form.protocols[index];
+    auto* box = new QCheckBox(listedName(protocol));
+    box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // A long name must not widen the column.
+    box->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(findProtocol(protocol.id)->help)));
+    box->setChecked(protocol.isChecked);
+    connect(box, &QCheckBox::toggled, this, [this, index](bool isChecked) {
+        m_form.protocols[index].isChecked = isChecked;
+        refresh();
+    });
+    m_checkBoxes->addWidget(box);
+    box->show();
+}
+
+/// Offers what the list lacks: the common protocols, and in submenus the other protocols and the rules.
+void CompareControls::fillAdditions(QMenu& menu)
+{
+    const auto offer = [this](QMenu& into, const ListedProtocol& protocol) {
+        if (!isListed(protocol)) {
+            into.addAction(listedName(protocol), this, [this, protocol] { addProtocol(protocol); });
+        }
+    };
+    qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+    menu.clear();
+    for (const char* id : kCommonProtocols) {
+        offer(menu, {id});
+    }
+    menu.addSeparator();
+    QMenu* more = menu.addMenu(tr("More"));
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (std::ranges::find(kCommonProtocols, protocol.id) == kCommonProtocols.end()) {
+            offer(*more, {protocol.id});
+        }
+    }
+    QMenu* rules = menu.addMenu(tr("Other rules"));
+    rules->addAction(tr("Add files…"), this, &CompareControls::addRuleFiles);
+    rules->addSeparator();
     for (const RuleVersion& rule : RuleSession::versions()) {
-        QAction* action = menu->addAction(rule.name().replace(u'&', QStringLiteral("&&")));
-        action->setCheckable(true);
-        action->setChecked(std::ranges::count(m_form.rules, rule) > 0);
-        connect(action, &QAction::toggled, this, [this, rule](bool isChecked) { selectRule(rule, isChecked); });
+        offer(*rules, {kRuleId, rule});
     }
 }
 
@@ -171,125 +180,110 @@ void CompareControls::addRuleFiles()
 {
     for (const QString& path : QFileDialog::getOpenFileNames(this, tr("Add rules"), {}, tr("Rules (*.lua *.json)"))) {
         const Result<RuleVersion> rule = RuleSession::read(path);
-        if (rule) {
-            selectRule(*rule, true);
-        } else {
+        if (!rule) {
             Q_EMIT failed(engineText(rule.error()));
+        } else if (!isListed({kRuleId, *rule})) {
+            addProtocol({kRuleId, *rule});
         }
     }
 }
 
-void CompareControls::selectRule(const RuleVersion& rule, bool isSelected)
+bool CompareControls::isListed(const ListedProtocol& protocol) const
 {
-    std::erase(m_form.rules, rule);
-    if (isSelected) {
-        m_form.rules.push_back(rule);
-    }
+    return std::ranges::any_of(m_form.protocols, [&protocol](const ListedProtocol& listed) {
+        return listed.id == protocol.id && listed.rule == protocol.rule;
+    });
+}
+
+void CompareControls::addProtocol(const ListedProtocol& protocol)
+{
+    m_form.protocols.push_back(protocol);
+    addCheckBox(m_form.protocols.size() - 1);
     refresh();
 }
 
-QWidget* CompareControls::makeTraffic()
+QWidget* CompareControls::makeSetting()
 {
-    auto* isEqual = new QCheckBox(tr("Equal traffic"));
-    isEqual->setChecked(m_form.hasEqualTraffic);
-    auto* amounts = new QLineEdit(m_form.trafficMb);
-    amounts->setAccessibleName(tr("Traffic per run"));
-    amounts->setEnabled(m_form.hasEqualTraffic);
-    connect(isEqual, &QCheckBox::toggled, this, [this, amounts](bool isChecked) {
-        m_form.hasEqualTraffic = isChecked;
-        amounts->setEnabled(isChecked);
-        refresh();
-    });
-    connect(amounts, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.trafficMb = text; });
-    QWidget* row = makeFormGroup(QBoxLayout::LeftToRight, {amounts, makeFormLabel(QStringLiteral("MB"))});
-    QLabel* reason = makeFormLabel(tr("A rule decides for itself how much it sends."));
-    reason->setWordWrap(true);
-    m_whyNoTraffic = reason;
-    QWidget* group = makeFormGroup(QBoxLayout::TopToBottom, {isEqual, row, reason});
-    group->setToolTip(tr("Sets how often each protocol exchanges models, so that a run sends these amounts."));
-    return group;
+    m_keys = new ChoiceBox(nullptr);
+    m_keys->setAccessibleName(tr("Setting"));
+    m_values = new QLineEdit;
+    m_values->setAccessibleName(tr("Values"));
+    m_values->setToolTip(tr("The values to try, separated by commas."));
+    m_unit = makeFormLabel({});
+    connect(m_keys, &QComboBox::activated, this, &CompareControls::chooseSetting);
+    connect(m_values, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.setting.values = text; });
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Setting")), m_keys,
+                                                   makeFormGroup(QBoxLayout::LeftToRight, {m_values, m_unit})});
 }
 
-QWidget* CompareControls::makeSetting(VariedSetting& setting, const QString& name, const QString& valuesName)
+QWidget* CompareControls::makeModelStepTime()
 {
-    auto* keys = new QComboBox;
-    keys->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    for (const VariedSetting& offered : variableSettings()) {
-        keys->addItem(engineText(keyLabel(offered.key)), QString::fromStdString(offered.key));
-    }
-    keys->setCurrentIndex(keys->findData(QString::fromStdString(setting.key)));
-    auto* values = new QLineEdit;
-    values->setAccessibleName(valuesName);
-    values->setToolTip(tr("The values to try, separated by commas."));
-    QLabel* unit = makeFormLabel({});
-    const auto showSetting = [&setting, values, unit] {
-        values->setText(setting.values);
-        const FieldInfo field = describeKey(setting.key);
-        unit->setText(field.isPercent ? QStringLiteral("%") : engineText(field.unit));
-    };
-    showSetting();
-    connect(keys, &QComboBox::currentIndexChanged, this, [&setting, showSetting](int index) {
-        setting = variableSettings()[std::size_t(index)];
+    const QString name = tr("Step time of that model");
+    auto* stepTime = new QLineEdit(m_form.modelStepMs);
+    stepTime->setAccessibleName(name);
+    stepTime->setPlaceholderText(tr("such as 500"));
+    stepTime->setToolTip(tr("How long one training step of the larger model takes on your PCs."));
+    connect(stepTime, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.modelStepMs = text; });
+    QWidget* row = makeFormGroup(QBoxLayout::LeftToRight, {stepTime, makeFormLabel(engineText("ms"))});
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(name), row});
+}
+
+void CompareControls::chooseSetting(int index)
+{
+    const VariedSetting& chosen = m_offered[std::size_t(index)];
+    if (chosen.key != m_form.setting.key) {
+        m_form.setting = chosen;
         showSetting();
-    });
-    connect(values, &QLineEdit::textChanged, this, [&setting](const QString& text) { setting.values = text; });
-    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormField(name, keys, QBoxLayout::TopToBottom),
-                                                   makeFormGroup(QBoxLayout::LeftToRight, {values, unit})});
-}
-
-void CompareControls::disableUnusedSettings(const Scenario& scenario)
-{
-    m_tuning->setEnabled(scenario.workload == Workload::training);
-    for (const QWidget* group : m_settings) {
-        const auto* keys = static_cast<QStandardItemModel*>(group->findChild<QComboBox*>()->model());
-        for (int row = 0; row < keys->rowCount(); ++row) {
-            const std::optional<LocalizedText> reason = whyNoEffect(scenario, variableSettings()[std::size_t(row)].key);
-            keys->item(row)->setEnabled(!reason);
-            keys->item(row)->setToolTip(reason ? engineText(*reason) : QString());
-        }
+        refresh();
     }
 }
 
-void CompareControls::followLab(const std::vector<std::string>& protocols)
+void CompareControls::showSetting()
 {
-    const bool isSelectionUntouched = std::ranges::is_permutation(m_form.labProtocols, m_form.protocols);
-    m_form.labProtocols = protocols;
-    if (isSelectionUntouched) {
-        m_form.protocols = protocols;
-    }
-    refresh();
+    const FieldInfo field = describeKey(m_form.setting.key);
+    m_values->setText(m_form.setting.values);
+    m_unit->setText(field.isPercent ? QStringLiteral("%") : engineText(field.unit));
+    m_keys->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(field.help)));
 }
 
-void CompareControls::selectProtocol(const std::string& id, bool isSelected)
+/// The chosen setting stays even if no protocol can use it any more. Starting the comparison then says why.
+void CompareControls::offerSettings(const ScenarioDocument& document)
 {
-    std::erase(m_form.protocols, id);
-    if (isSelected) {
-        m_form.protocols.push_back(id);
+    m_offered = variableSettings(m_form, document);
+    if (std::ranges::find(m_offered, m_form.setting.key, &VariedSetting::key) == m_offered.end()) {
+        m_offered.push_back(m_form.setting);
     }
-    refresh();
+    m_keys->clear();
+    for (const VariedSetting& offered : m_offered) {
+        m_keys->addItem(engineText(keyLabel(offered.key)), QString::fromStdString(offered.key));
+    }
+    m_keys->setCurrentIndex(m_keys->findData(QString::fromStdString(m_form.setting.key)));
 }
 
 void CompareControls::refresh()
 {
-    // The check box or menu item of a protocol has that protocol's id as its object name.
-    for (QObject* choice : m_protocols->findChildren<QObject*>()) {
-        const std::string id = choice->objectName().toStdString();
-        if (findProtocol(id) != nullptr) {
-            const QSignalBlocker blocker(choice);
-            choice->setProperty("checked", m_form.isSelected(id));
-        }
+    using Question = CompareForm::Question;
+    const LabSession::Setup setup = m_lab.shownSetup();
+    const ScenarioDocument& document = setup.document ? *setup.document : m_lab.settings().document();
+    const Scenario& scenario = document.scenario();
+    QStringList origin = {tr("From the Lab: %1").arg(scenarioTitle(scenario)), RunTexts::network(scenario)};
+    if (!scenario.faults.empty()) {
+        origin << tr("Faults and changes: %1").arg(scenario.faults.size());
     }
-    m_protocols->setVisible(m_form.settingCount() == 0);
-    m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol);
-    m_traffic->setEnabled(!m_form.hasRule());
-    m_whyNoTraffic->setVisible(m_form.hasRule());
-    for (std::size_t i = 0; i < m_settings.size(); ++i) {
-        m_settings[i]->setVisible(i < m_form.settingCount());
+    m_origin->setText(origin.join(u'\n'));
+    m_networkLink->setVisible(!m_lab.lesson().isActive());  // A lesson decides its own network.
+
+    m_form.rival = setup.rival.empty() ? defaultRivalOf(scenario.protocol.id) : setup.rival;
+    m_race->setText(tr("%1 against %2").arg(protocolText(scenario.protocol.id), protocolText(m_form.rival)));
+    m_race->setVisible(m_form.question == Question::luck);
+    m_protocols->setVisible(m_form.question != Question::luck);
+
+    const bool variesSetting = m_form.question == Question::whatIf;
+    m_setting->setVisible(variesSetting);
+    m_modelStepTime->setVisible(variesSetting && m_form.setting.key == kModelSizeKey);
+    if (variesSetting && isVisible()) {  // Finding the settings would slow down the Lab's sliders.
+        offerSettings(document);
     }
-    const auto others = std::ssize(m_form.protocols) - std::ranges::count_if(m_form.protocols, isCommonProtocol);
-    m_rules->setText(m_form.rules.empty() ? tr("Other rules")
-                                          : tr("Other rules (%1 selected)").arg(m_form.rules.size()));
-    m_more->setText(others > 0 ? tr("More (%1 selected)").arg(others) : tr("More"));
     Q_EMIT edited();
 }
 

@@ -5,49 +5,58 @@
 
 #include <QFrame>
 
-#include <array>
-
-class QPushButton;
+class QComboBox;
+class QLabel;
+class QLineEdit;
+class QMenu;
+class QBoxLayout;
 
 namespace gossip::ui {
 
-/// The left column of the Compare page. It edits a form, which must outlive it.
+class LabSession;
+
+/// The left column of the Compare page. It says what the Lab has set up, and edits a form.
 class CompareControls : public QFrame {
     Q_OBJECT
 public:
-    /// \param origin  A label that names the scenario. It is placed above the form.
-    CompareControls(CompareForm& form, QWidget* origin, QWidget* parent = nullptr);
-
-    /// Offers only those settings for varying that have an effect on \p scenario.
-    void disableUnusedSettings(const Scenario& scenario);
-    /// Selects the \p protocols of the Lab's race, unless the user has selected others than those of the last call.
-    void followLab(const std::vector<std::string>& protocols);
+    /// \p form and \p lab must outlive the controls.
+    CompareControls(CompareForm& form, LabSession& lab, QWidget* parent = nullptr);
 
 Q_SIGNALS:
     void edited();
     void failed(const QString& message);
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
-    QWidget* makeVaryChoice();
-    QWidget* makeTuning();
-    QWidget* makeSeedCount();
+    QWidget* makeQuestions();
     QWidget* makeProtocols();
-    void fillRules();
+    QWidget* makeSetting();
+    QWidget* makeModelStepTime();
+    void addCheckBox(std::size_t index);
+    void fillAdditions(QMenu& menu);
     void addRuleFiles();
-    void selectRule(const RuleVersion& rule, bool isSelected);
-    QWidget* makeTraffic();
-    QWidget* makeSetting(VariedSetting& setting, const QString& name, const QString& valuesName);
-    void selectProtocol(const std::string& id, bool isSelected);
+    [[nodiscard]] bool isListed(const ListedProtocol& protocol) const;
+    void addProtocol(const ListedProtocol& protocol);
+    void chooseSetting(int index);
+    void offerSettings(const ScenarioDocument& document);
+    void showSetting();
     void refresh();
 
     CompareForm& m_form;
+    LabSession& m_lab;
+    QLabel* m_origin;
+    QWidget* m_networkLink;
+    QLabel* m_race;
     QWidget* m_protocols = nullptr;
-    QPushButton* m_more = nullptr;
-    QPushButton* m_rules = nullptr;
-    QWidget* m_traffic = nullptr;
-    QWidget* m_whyNoTraffic = nullptr;
-    QWidget* m_tuning = nullptr;
-    std::array<QWidget*, 2> m_settings = {};
+    QBoxLayout* m_checkBoxes = nullptr;  ///< Has one for each of CompareForm::protocols.
+    QWidget* m_setting = nullptr;
+    QComboBox* m_keys = nullptr;
+    std::vector<VariedSetting> m_offered;  ///< The items of m_keys.
+    QLineEdit* m_values = nullptr;
+    QLabel* m_unit = nullptr;
+    QWidget* m_modelStepTime = nullptr;
 };
 
 }  // namespace gossip::ui

@@ -3,18 +3,24 @@
 
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
+#include "ui/common/forms/value_text.h"
 
 #include <QRegularExpression>
 
-#include <cmath>
+#include <algorithm>
+#include <array>
 
 namespace gossip::ui {
 
 namespace {
 
-constexpr double kBytesPerMb = 1e6;
-constexpr double kMinTrafficMb = 0.001;
-constexpr double kMaxTrafficMb = 1e6;
+constexpr auto kSimulatedClockSetting = "clock=simulated";
+
+/// Returns the factor from a value in the scenario to the one that the user types.
+double typedScaleOf(const FieldInfo& field)
+{
+    return field.isPercent ? 100.0 : 1.0;
+}
 
 /// Reads a list of at least one number. It accepts the full-width characters that Japanese input methods produce.
 Result<std::vector<double>> readNumberList(const QString& text, const LocalizedText& name, double minimum,
@@ -43,7 +49,7 @@ Result<std::vector<double>> readNumberList(const QString& text, const LocalizedT
 Result<VariedKey> readVariedSetting(const VariedSetting& setting)
 {
     const FieldInfo field = describeKey(setting.key);
-    const double scale = field.isPercent ? 100.0 : 1.0;
+    const double scale = typedScaleOf(field);
     GOSSIP_TRY_ASSIGN(const auto numbers, readNumberList(setting.values, keyLabel(setting.key), field.minimum * scale,
                                                          field.maximum * scale));
     VariedKey varied{setting.key, {}};
@@ -53,106 +59,127 @@ Result<VariedKey> readVariedSetting(const VariedSetting& setting)
     return varied;
 }
 
-Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& request)
+Result<void> addComparedProtocols(const CompareForm& form, ComparisonRequest& request)
 {
-    if (form.protocols.empty() && form.rules.empty()) {
-        return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
-    }
-    request.protocols = form.protocols;
-    std::vector<RuleVersion> rules = form.rules;
-    std::erase(request.protocols, kRuleId);  // The Lab's rule is compared like any other, under its name.
-    const bool isLabRuleListed = std::ranges::find(rules, form.labRule) != rules.end();
-    if (form.isSelected(kRuleId) && !isLabRuleListed) {
-        rules.insert(rules.begin(), form.labRule);
-    }
-    for (const RuleVersion& rule : rules) {
-        request.rules.push_back({rule.name().toStdString(), rule.text});
-    }
-    if (form.vary == CompareForm::Vary::protocolAndLatency) {
-        request.vary.push_back({"network.latency_ms", {"1", "30", "150"}});
-    } else if (form.vary == CompareForm::Vary::protocolAndLoss) {
-        request.vary.push_back({"network.loss", {"0", "0.1", "0.3"}});
-    } else if (form.hasEqualTraffic && !form.hasRule()) {
-        GOSSIP_TRY_ASSIGN(const auto budgets,
-                          readNumberList(form.trafficMb, {QT_TRANSLATE_NOOP("engine", "Equal traffic"), {}},
-                                         kMinTrafficMb, kMaxTrafficMb));
-        for (const double megabytes : budgets) {
-            request.trafficBudgets.push_back(std::round(megabytes * kBytesPerMb));
+    std::vector<RuleVersion> rules;
+    for (const ListedProtocol& protocol : form.comparedProtocols(request.scenario.scenario())) {
+        const RuleVersion rule = protocol.rule.value_or(form.labRule);
+        if (protocol.id != kRuleId) {
+            request.protocols.push_back(protocol.id);
+        } else if (std::ranges::find(rules, rule) == rules.end()) {  // The Lab's rule may be listed as a version too.
+            rules.push_back(rule);
+            request.rules.push_back({rule.name().toStdString(), rule.text});
         }
+    }
+    if (request.protocols.empty() && request.rules.empty()) {
+        return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
     }
     return {};
 }
 
-Result<void> addVariedSettings(const CompareForm& form, ComparisonRequest& request)
+Result<std::string> modelStepSetting(const QString& typed)
 {
-    if (form.settingCount() == 2 && form.settings[0].key == form.settings[1].key) {
-        return error(QT_TRANSLATE_NOOP("engine", "Choose two different settings."));
+    const std::optional<double> stepMs = parseTypedNumber(typed);
+    if (!stepMs || *stepMs <= 0.0) {
+        return error(QT_TRANSLATE_NOOP("engine", "Enter how many milliseconds one training step of that model takes."));
     }
-    for (std::size_t i = 0; i < form.settingCount(); ++i) {
-        GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form.settings[i]));
-        request.vary.push_back(varied);
+    return "workers.step_ms=" + toJsonString(*stepMs);
+}
+
+/// Returns true for the numbers that describe the workers, their training and their network. The other keys say how
+/// results are measured or which data they refer to, so that their variants could not be compared.
+bool canBeVaried(const FieldInfo& field)
+{
+    const bool isNumber = field.type == FieldInfo::Type::number || field.type == FieldInfo::Type::integer;
+    const auto holdsField = [&field](const char* section) { return field.path.starts_with(section); };
+    const std::array sections = {"network.", "protocol.", "topology.", "workers.", "training.", "dataset.partition."};
+    return isNumber && !field.isList() && std::ranges::any_of(sections, holdsField);
+}
+
+bool listsSetting(const std::vector<VariedSetting>& settings, const std::string& key)
+{
+    return std::ranges::find(settings, key, &VariedSetting::key) != settings.end();
+}
+
+/// Appends the settings that \p scenario can use and that \p settings lacks, with their present values.
+void addVariableSettings(std::vector<VariedSetting>& settings, const Scenario& scenario)
+{
+    for (const FieldInfo& field : editableFields(scenario)) {
+        if (canBeVaried(field) && hasEffect(scenario, field.path) && !listsSetting(settings, field.path)) {
+            const double value = parseJsonValue(fieldValue(scenario, field.path)).toDouble();
+            settings.push_back({field.path, QString::number(value * typedScaleOf(field), 'g', 12)});
+        }
     }
-    return {};
 }
 
 }  // namespace
 
-const std::vector<VariedSetting>& variableSettings()
+const std::vector<VariedSetting>& commonVariedSettings()
 {
-    static const std::vector<VariedSetting> settings = {{"protocol.probability", QStringLiteral("2, 10, 50")},
-                                                        {"network.loss", QStringLiteral("0, 50, 90")},
-                                                        {"network.latency_ms", QStringLiteral("20, 200, 2000")},
-                                                        {"network.bandwidth_mbps", QStringLiteral("0.1, 1, 100")},
-                                                        {"protocol.tau", QStringLiteral("2, 10, 50")},
+    static const std::vector<VariedSetting> settings = {{"network.latency_ms", QStringLiteral("1, 30, 150")},
+                                                        {"network.packet_loss", QStringLiteral("0, 1, 3")},
+                                                        {"network.bandwidth_mbps", QStringLiteral("0.1, 1, 10, 100")},
+                                                        {kModelSizeKey, QStringLiteral("10, 100, 1000")},
                                                         {"workers.count", QStringLiteral("2, 4, 8")},
-                                                        {"training.learning_rate", QStringLiteral("0.003, 0.01, 0.03")},
-                                                        {"training.batch", QStringLiteral("8, 16, 32")}};
+                                                        {"protocol.probability", QStringLiteral("2, 10, 50")},
+                                                        {"protocol.tau", QStringLiteral("2, 10, 50")}};
     return settings;
 }
 
-bool CompareForm::repeatsRace() const
+std::vector<ListedProtocol> CompareForm::comparedProtocols(const Scenario& scenario) const
 {
-    const bool hasLabProtocols = std::ranges::is_permutation(protocols, labProtocols) && rules.empty();
-    return vary == Vary::protocol && hasLabProtocols && !hasEqualTraffic && !tunes && seeds > 1;
-}
-
-bool CompareForm::isSelected(const std::string& protocolId) const
-{
-    return std::ranges::find(protocols, protocolId) != protocols.end();
-}
-
-std::size_t CompareForm::settingCount() const
-{
-    switch (vary) {
-    case Vary::oneSetting:
-        return 1;
-    case Vary::twoSettings:
-        return 2;
-    case Vary::protocol:
-    case Vary::protocolAndLatency:
-    case Vary::protocolAndLoss:
-        break;
+    if (question == Question::luck) {
+        return {{scenario.protocol.id}, {rival}};
     }
-    return 0;
+    std::vector<ListedProtocol> checked = protocols;
+    std::erase_if(checked, [](const ListedProtocol& protocol) { return !protocol.isChecked; });
+    return checked;
+}
+
+bool CompareForm::usesLabRule(const Scenario& scenario) const
+{
+    const auto isLabRule = [](const ListedProtocol& protocol) { return protocol.id == kRuleId && !protocol.rule; };
+    return std::ranges::any_of(comparedProtocols(scenario), isLabRule);
+}
+
+std::vector<VariedSetting> variableSettings(const CompareForm& form, const ScenarioDocument& scenario)
+{
+    std::vector<VariedSetting> usable;
+    for (const ListedProtocol& protocol : form.comparedProtocols(scenario.scenario())) {
+        if (const Result<ScenarioDocument> own =
+                scenario.with({"protocol.id=" + protocol.id, kSimulatedClockSetting})) {
+            addVariableSettings(usable, own->scenario());
+        }
+    }
+    std::vector<VariedSetting> settings = commonVariedSettings();
+    std::erase_if(settings, [&usable](const VariedSetting& common) { return !listsSetting(usable, common.key); });
+    for (const VariedSetting& other : usable) {
+        if (!listsSetting(settings, other.key)) {
+            settings.push_back(other);
+        }
+    }
+    return settings;
 }
 
 Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario)
 {
+    using Question = CompareForm::Question;
     const Scenario& lab = scenario.scenario();
-    const bool isTraining = lab.workload == Workload::training;
-    ComparisonRequest request{.scenario = scenario, .tunes = form.tunes && isTraining};
+    ComparisonRequest request{.scenario = scenario, .tunes = form.question == Question::recommendation};
     for (int i = 0; i < form.seeds; ++i) {
         request.seeds.push_back(lab.seed + std::uint64_t(i));
     }
-    if (form.settingCount() == 0) {
-        GOSSIP_TRY(addVariedProtocols(form, request));
-    } else {
-        GOSSIP_TRY(addVariedSettings(form, request));
+    GOSSIP_TRY(addComparedProtocols(form, request));
+    if (form.question == Question::whatIf) {
+        GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form.setting));
+        request.vary.push_back(varied);
     }
-    Settings settings = {"clock=simulated"};
-    const bool canEndAtTarget = isTraining && request.trafficBudgets.empty() && lab.faults.empty();
-    // The Lab only times `evaluation.goal`. As `stop.target_accuracy`, the same value also ends each run.
-    if (canEndAtTarget && lab.stop.targetAccuracy == 0.0) {
+    Settings settings = {kSimulatedClockSetting};
+    if (form.question == Question::whatIf && form.setting.key == kModelSizeKey) {
+        GOSSIP_TRY_ASSIGN(const std::string stepTime, modelStepSetting(form.modelStepMs));
+        settings.push_back(stepTime);
+    } else if (lab.workload == Workload::training && lab.faults.empty() && lab.stop.targetAccuracy == 0.0) {
+        // The Lab only times `evaluation.goal`. As `stop.target_accuracy`, the same value also ends each run.
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }
     GOSSIP_TRY_ASSIGN(request.scenario, scenario.with(settings));

@@ -6,12 +6,13 @@
 
 #include <QString>
 
-#include <algorithm>
-#include <array>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace gossip::ui {
+
+inline constexpr auto kModelSizeKey = "network.model_mb";
 
 /// A setting and the values to try for it.
 struct VariedSetting {
@@ -19,36 +20,45 @@ struct VariedSetting {
     QString values;  ///< As the user typed them: separated by commas, and in percent if the key is shown so.
 };
 
-/// Returns the settings that the form offers, with their default values.
-const std::vector<VariedSetting>& variableSettings();
+/// Returns the settings that most people ask about, with values to start from.
+const std::vector<VariedSetting>& commonVariedSettings();
+
+/// A protocol or a rule in the list of the Compare page.
+struct ListedProtocol {
+    std::string id;
+    std::optional<RuleVersion> rule = {};  ///< Without it, kRuleId stands for the Lab's rule.
+    bool isChecked = true;
+};
 
 /// What the user has entered on the Compare page.
 struct CompareForm {
-    enum class Vary { protocol, oneSetting, twoSettings, protocolAndLatency, protocolAndLoss };
+    enum class Question {
+        luck,            ///< "Was it luck?" repeats the Lab's race.
+        recommendation,  ///< "What should we use?" tunes `protocols`.
+        whatIf           ///< "What if … changes?" runs `protocols` with each value of `setting`.
+    };
 
-    Vary vary = Vary::protocol;
-    /// The protocols apply if no setting is varied, and the traffic only to Vary::protocol.
-    std::vector<std::string> protocols;
-    std::vector<RuleVersion> rules;         ///< They count as further protocols.
-    RuleVersion labRule;                    ///< What the protocol kRuleId stands for.
-    std::vector<std::string> labProtocols;  ///< See CompareControls::followLab().
-    bool hasEqualTraffic = false;
-    QString trafficMb = QStringLiteral("2, 10, 30");
-    std::array<VariedSetting, 2> settings = {variableSettings()[0], variableSettings()[1]};
-    bool tunes = false;
+    Question question = Question::recommendation;
+    std::vector<ListedProtocol> protocols = {{"gosgd"}, {"update-gossip"}, {"local-sgd"}, {"allreduce"}};
+    VariedSetting setting = commonVariedSettings().front();
+    QString modelStepMs;  ///< As the user typed it. It applies if `setting` is the model size.
     int seeds = 10;
 
-    /// Returns true if the form describes the Lab's race, with several seeds and nothing else.
-    [[nodiscard]] bool repeatsRace() const;
-    [[nodiscard]] bool isSelected(const std::string& protocolId) const;
-    /// Returns true if a rule is among the protocols. Its traffic cannot be predicted, and so cannot be matched.
-    [[nodiscard]] bool hasRule() const { return !rules.empty() || isSelected(kRuleId); }
-    /// Returns how many of `settings` are varied.
-    [[nodiscard]] std::size_t settingCount() const;
+    // The Lab supplies these two.
+    std::string rival;    ///< The protocol that the scenario's own races against.
+    RuleVersion labRule;  ///< What the protocol kRuleId stands for.
+
+    /// Returns the protocols that the question compares in \p scenario.
+    [[nodiscard]] std::vector<ListedProtocol> comparedProtocols(const Scenario& scenario) const;
+    [[nodiscard]] bool usesLabRule(const Scenario& scenario) const;
 };
 
+/// Returns the numeric settings that any of the form's checked protocols can use in \p scenario. The common ones come
+/// first, and the others have their present value.
+std::vector<VariedSetting> variableSettings(const CompareForm& form, const ScenarioDocument& scenario);
+
 /// Returns the comparison that \p form describes, of \p scenario on the simulated clock. Its runs end at the
-/// target, unless they have a traffic budget to meet or faults to survive. An error says which entry to correct.
+/// target, unless they have faults to survive. An error says which entry to correct.
 Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario);
 
 }  // namespace gossip::ui

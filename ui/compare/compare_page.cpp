@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_page.h"
 
-#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_report.h"
 #include "engine/scenario/rule_file.h"
 #include "ui/common/block_view.h"
@@ -32,31 +31,37 @@ constexpr Px kCompareSidebarWidth(250);
 constexpr Px kCompareProgressWidth(180);
 constexpr int kCompareProgressSteps = 1000;
 
-/// A synchronous protocol is compared with gossip, and any other with all-reduce.
-std::string defaultRivalOf(const std::string& protocolId)
+/// Returns the keys that a comparison sets by itself, so that they do not count as differences from the Lab.
+std::vector<std::string> keysSetByComparisons()
 {
-    return findProtocol(protocolId)->barrier ? "gosgd" : "allreduce";
+    return {"clock",       "stop.seconds",         "stop.steps",
+            "stop.epochs", "stop.target_accuracy", "dataset.split.validation_share"};
+}
+
+bool isSameExperiment(const Scenario& compared, const Scenario& lab)
+{
+    return compared.name == lab.name && RunTexts::settingDifferences(compared, lab, keysSetByComparisons()).isEmpty();
 }
 
 }  // namespace
 
-ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget* parent)
+ComparePage::ComparePage(CompareSession& session, LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_session(session),
       m_lab(lab),
-      m_origin(makeRoleLabel(QStringLiteral("muted"), nullptr)),
-      m_controls(new CompareControls(session.form(), m_origin)),
+      m_controls(new CompareControls(session.form(), lab)),
       m_sidebar(scrollable(m_controls)),
-      m_start(new QPushButton),
+      m_start(new QPushButton(tr("Start"))),
       m_stop(new QPushButton(tr("Stop"))),
+      m_resume(new QPushButton(tr("Resume"))),
       m_progress(new QProgressBar),
       m_activity(makeRoleLabel(QString(), nullptr)),
+      m_try(new QPushButton(tr("Try in the Lab"))),
       m_export(new QPushButton(tr("Export…"))),
       m_hint(makeRoleLabel(QStringLiteral("muted"), nullptr)),
       m_view(new BlockView(BlockView::Style::page))
 {
-    m_origin->setTextFormat(Qt::PlainText);
-    m_hint->setText(tr("One race can be luck. Repeat it, or choose on the left what else to compare."));
+    m_sidebar->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_hint->setAlignment(Qt::AlignCenter);
     auto* sheet = new QFrame;
     setRole(sheet, "sheet");
@@ -78,27 +83,31 @@ ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget
     connect(&session, &CompareSession::exported, this,
             [this](const QString& path) { m_activity->setText(tr("Saved %1").arg(QDir::toNativeSeparators(path))); });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ComparePage::refresh);
-    connect(&lab, &LabSession::settingsChanged, this, &ComparePage::showOrigin);
-    connect(&lab, &LabSession::runsChanged, this, &ComparePage::showOrigin);
-    showOrigin();
+    connect(m_view, &BlockView::selectionChanged, this, &ComparePage::refreshBar);
+    refresh();
 }
 
 QLayout* ComparePage::makeBar()
 {
     setRole(m_start, "primary");
+    m_try->setToolTip(tr("Gives the Lab the recommended setting, or the point that you have selected in the chart."));
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the comparison"));
     m_activity->setTextFormat(Qt::PlainText);
     connect(m_start, &QPushButton::clicked, this, &ComparePage::start);
     connect(m_stop, &QPushButton::clicked, &m_session, &CompareSession::stop);
+    connect(m_resume, &QPushButton::clicked, &m_session, &CompareSession::resume);
+    connect(m_try, &QPushButton::clicked, this, &ComparePage::tryInLab);
     connect(m_export, &QPushButton::clicked, this, &ComparePage::exportResult);
     auto* bar = new QHBoxLayout;
     bar->setSpacing(8);
     bar->addWidget(m_start);
     bar->addWidget(m_stop);
+    bar->addWidget(m_resume);
     bar->addSpacing(12);
     bar->addWidget(m_progress);
     bar->addWidget(m_activity, 1);
+    bar->addWidget(m_try);
     bar->addWidget(m_export);
     return bar;
 }
@@ -112,13 +121,30 @@ void ComparePage::start()
         return;
     }
     CompareForm& form = m_session.form();
-    if (form.isSelected(kRuleId)) {
-        // The Lab writes the rule into its document only while it uses it.
-        const bool isInDocument = document->scenario().protocol.id == kRuleId || setup.rival == kRuleId;
-        const std::string text = isInDocument ? ruleOf(*document) : m_lab.rules().text();
-        form.labRule = m_lab.rules().versionOf(text);
+    // The Lab writes the rule into its document only while it uses it.
+    const bool isInDocument = document->scenario().protocol.id == kRuleId || setup.rival == kRuleId;
+    if (form.usesLabRule(document->scenario())) {
+        form.labRule = m_lab.rules().versionOf(isInDocument ? ruleOf(*document) : m_lab.rules().text());
     }
     m_session.start(*document, m_lab.settings().experiment());
+}
+
+/// The Lab keeps its runs, its rival and its clock if the comparison was made from the settings that it still has.
+void ComparePage::tryInLab()
+{
+    const Settings settings = settingsOfPoint(*m_shown, m_view->selectedMarker());
+    const Result<ScenarioDocument> compared = m_shown->plan.scenario.with(settings);
+    if (!compared) {
+        Q_EMIT m_session.failed(engineText(compared.error()));
+        return;
+    }
+    const Result<ScenarioDocument> edited = m_lab.settings().document().with(settings);
+    if (edited && !m_lab.lesson().isActive() && isSameExperiment(compared->scenario(), edited->scenario())) {
+        m_lab.settings().setDocument(*edited);
+    } else {
+        Q_EMIT experimentRequested(*compared);
+    }
+    Q_EMIT labRequested();
 }
 
 void ComparePage::exportResult()
@@ -159,22 +185,19 @@ QString ComparePage::activityText() const
     return tr("About %1 min left").arg(std::lround(*progress.secondsLeft / 60.0));
 }
 
-void ComparePage::showEvent(QShowEvent*)
+QString ComparePage::hintText() const
 {
-    showOrigin();  // The run in progress may have received further faults.
-}
-
-void ComparePage::showOrigin()
-{
-    const LabSession::Setup setup = m_lab.shownSetup();
-    const Scenario& settings = setup.document ? setup.document->scenario() : m_lab.settings().scenario();
-    const QString origin = setup.run ? RunTexts::name(*setup.run) : protocolText(settings.protocol.id);
-    m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), origin));
-    m_controls->disableUnusedSettings(settings);
-    const std::string rival = setup.rival.empty() ? defaultRivalOf(settings.protocol.id) : setup.rival;
-    m_controls->followLab({settings.protocol.id, rival});
-    m_origin->setToolTip(tr("Comparisons repeat the Lab's selected run with its faults and slider changes, or use the "
-                            "settings that you have changed since. They run in simulated time."));
+    const CompareForm& form = m_session.form();
+    switch (form.question) {
+    case CompareForm::Question::luck:
+        return tr("One race can be luck. Start repeats it with %1 seeds.").arg(form.seeds);
+    case CompareForm::Question::recommendation:
+        return tr("Enter your links under “My network…”. Start then finds the best setting of each protocol, and "
+                  "recommends one.");
+    case CompareForm::Question::whatIf:
+        return tr("Choose a setting and its values. Start runs each protocol with each value.");
+    }
+    return {};
 }
 
 /// If the result is based on the Lab's example, its subtitle names the settings that were changed for all variants.
@@ -188,11 +211,9 @@ void ComparePage::showResult(const ComparisonResult& result)
     }
     const Scenario& common = result.plan.scenario.scenario();
     if (common.name == experiment.name) {
-        // The varied keys appear in the names of the variants. The clock and the limits are left out because the
-        // comparison changes them itself.
-        std::vector<std::string> namedElsewhere = result.plan.keys;
-        namedElsewhere.insert(namedElsewhere.end(),
-                              {"clock", "stop.seconds", "stop.steps", "stop.epochs", "stop.target_accuracy"});
+        // The varied keys appear in the names of the variants.
+        std::vector<std::string> namedElsewhere = keysSetByComparisons();
+        namedElsewhere.insert(namedElsewhere.end(), result.plan.keys.begin(), result.plan.keys.end());
         conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
     }
     if (!scenario.faults.empty()) {
@@ -207,16 +228,17 @@ void ComparePage::showResult(const ComparisonResult& result)
     m_view->setBlocks(std::move(blocks));
 }
 
-void ComparePage::refresh()
+void ComparePage::refreshBar()
 {
     const ComparisonController& comparison = m_session.comparison();
     const bool isActive = m_session.isActive();
     const bool isRunning = comparison.phase() == ComparisonController::Phase::running;
-    m_sidebar->setFixedWidth(kCompareSidebarWidth.rounded());
-    const CompareForm& form = m_session.form();
-    m_start->setText(form.repeatsRace() ? tr("Repeat this race with %1 seeds").arg(form.seeds) : tr("Start"));
     m_start->setEnabled(!isActive);
-    m_stop->setEnabled(isActive && comparison.phase() != ComparisonController::Phase::stopping);
+    m_stop->setVisible(isActive);
+    m_stop->setEnabled(comparison.phase() != ComparisonController::Phase::stopping);
+    m_resume->setVisible(m_session.canResume());
+    m_try->setVisible(m_shown && m_shown->plan.searches);
+    m_try->setEnabled(m_shown && !settingsOfPoint(*m_shown, m_view->selectedMarker()).empty());
     m_export->setEnabled(m_session.canExport());
     m_activity->setText(activityText());
     m_progress->setFixedWidth(kCompareProgressWidth.rounded());
@@ -228,13 +250,23 @@ void ComparePage::refresh()
         m_progress->setMaximum(0);  // Without a maximum, the bar shows only activity.
         m_progress->setValue(0);
     }
+}
 
+void ComparePage::refresh()
+{
+    m_sidebar->setFixedWidth(kCompareSidebarWidth.rounded());
+    if (m_session.folder() != m_shownFolder) {
+        m_shownFolder = m_session.folder();
+        m_view->setBlocks({});  // This also forgets the selected point.
+    }
     if (m_session.result() && m_session.result() != m_shown) {
         showResult(*m_session.result());
     }
     m_shown = m_session.result();
+    m_hint->setText(hintText());
     m_hint->setVisible(!m_shown);
     m_view->setVisible(m_shown != nullptr);
+    refreshBar();
 }
 
 }  // namespace gossip::ui

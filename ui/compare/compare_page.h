@@ -8,10 +8,12 @@
 class QLabel;
 class QProgressBar;
 class QPushButton;
+class QScrollArea;
 
 namespace gossip {
 struct ComparisonResult;
-}
+class ScenarioDocument;
+}  // namespace gossip
 
 namespace gossip::ui {
 
@@ -20,40 +22,46 @@ class CompareControls;
 class CompareSession;
 class LabSession;
 
-/// The Compare page: one form, one chart and one table. Errors are reported by CompareSession::failed().
+/// The Compare page: three questions, one chart and one table. Errors are reported by CompareSession::failed().
 class ComparePage : public QWidget {
     Q_OBJECT
 public:
     /// Both sessions must outlive the page. Comparisons start from the settings of \p lab.
-    ComparePage(CompareSession& session, const LabSession& lab, QWidget* parent = nullptr);
+    ComparePage(CompareSession& session, LabSession& lab, QWidget* parent = nullptr);
 
     /// Asks for a file and saves the result there; see CompareSession::exportTo().
     void exportResult();
 
-protected:
-    void showEvent(QShowEvent* event) override;
+Q_SIGNALS:
+    /// Asks that the Lab begin \p experiment, because the one that it has cannot show the selected setting.
+    void experimentRequested(const gossip::ScenarioDocument& experiment);
+    void labRequested();  ///< The Lab is ready to try the selected setting.
 
 private:
     void start();
+    void tryInLab();
     QLayout* makeBar();
+    [[nodiscard]] QString hintText() const;
     [[nodiscard]] QString activityText() const;
-    void showOrigin();
     void showResult(const ComparisonResult& result);
+    void refreshBar();
     void refresh();
 
     CompareSession& m_session;
-    const LabSession& m_lab;
-    QLabel* m_origin;
+    LabSession& m_lab;
     CompareControls* m_controls;
-    QWidget* m_sidebar;
+    QScrollArea* m_sidebar;
     QPushButton* m_start;
     QPushButton* m_stop;
+    QPushButton* m_resume;
     QProgressBar* m_progress;
     QLabel* m_activity;
+    QPushButton* m_try;
     QPushButton* m_export;
     QLabel* m_hint;
     BlockView* m_view;
     std::shared_ptr<const ComparisonResult> m_shown;
+    QString m_shownFolder;
 };
 
 }  // namespace gossip::ui

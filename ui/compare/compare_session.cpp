@@ -10,13 +10,20 @@
 #include "ui/common/session/dataset_loader.h"
 #include "ui/report/report_file.h"
 
+#include <QElapsedTimer>
 #include <QFileInfo>
 
+#include <algorithm>
 #include <utility>
 
 namespace gossip::ui {
 
 namespace {
+
+// A search has hundreds of short runs, and reading their results takes processor time from the others. So each reading
+// is followed by a pause, which is several times as long.
+constexpr qint64 kMinReadingPauseMs = 500;
+constexpr qint64 kPausePerReadingTime = 10;
 
 Result<ComparisonResult> readComparisonResult(const std::string& folder)
 {
@@ -53,15 +60,7 @@ CompareSession::CompareSession(DatasetLoader& loader, QObject* parent)
 {
     connect(&m_comparison, &ComparisonController::phaseChanged, this, &CompareSession::onPhaseChanged);
     connect(&m_comparison, &ComparisonController::failed, this, &CompareSession::failed);
-    connect(&m_comparison, &ComparisonController::updated, this, [this] {
-        const std::size_t ended = m_comparison.rows().size();
-        const bool hasNewResults = ended != m_endedRuns;
-        m_endedRuns = ended;
-        if (hasNewResults && !m_runningFolder.isEmpty()) {
-            read(m_runningFolder);
-        }
-        Q_EMIT changed();
-    });
+    connect(&m_comparison, &ComparisonController::updated, this, &CompareSession::onUpdated);
     connect(&m_export, &BackgroundJob::busyChanged, this, &CompareSession::changed);
 }
 
@@ -92,12 +91,34 @@ void CompareSession::open(const QString& folder)
     }
 }
 
+void CompareSession::resume()
+{
+    if (canResume()) {
+        m_comparison.resume(m_resultFolder);
+    }
+}
+
+void CompareSession::onUpdated()
+{
+    const std::size_t ended = m_comparison.progress().ended;
+    const bool mayRead = !m_runningFolder.isEmpty() && !m_reading.isBusy() && m_readingPause.hasExpired();
+    if (mayRead && ended != m_endedRuns) {
+        m_endedRuns = ended;
+        read(m_runningFolder);
+    }
+    Q_EMIT changed();
+}
+
 void CompareSession::onPhaseChanged()
 {
     // The earlier result stays until the runs begin, so that a mistake in the form does not remove it.
     if (m_comparison.phase() == ComparisonController::Phase::running) {
         m_runningFolder = m_comparison.folder();
-        m_result.reset();
+        m_endedRuns = 0;
+        if (m_runningFolder != m_resultFolder) {
+            m_result.reset();
+        }
+        addRecentFile(RecentKind::experiments, m_runningFolder);  // From there it can be resumed after a restart.
         read(m_runningFolder);
     } else if (!isActive() && !m_runningFolder.isEmpty()) {
         read(std::exchange(m_runningFolder, {}));
@@ -113,7 +134,14 @@ void CompareSession::read(const QString& folder)
         return;
     }
     m_reading.start([this, folder]() -> BackgroundJob::Completion {
-        return [this, folder, found = readComparisonResult(folder.toStdString())] { onRead(folder, found); };
+        QElapsedTimer readingTime;
+        readingTime.start();
+        Result<ComparisonResult> result = readComparisonResult(folder.toStdString());
+        const qint64 pauseMs = std::max(kMinReadingPauseMs, kPausePerReadingTime * readingTime.elapsed());
+        return [this, folder, pauseMs, found = std::move(result)] {
+            m_readingPause.setRemainingTime(pauseMs);
+            onRead(folder, found);
+        };
     });
 }
 
@@ -134,9 +162,6 @@ void CompareSession::onRead(const QString& folder, const Result<ComparisonResult
     }
     m_result = std::make_shared<const ComparisonResult>(*found);
     m_resultFolder = folder;
-    if (m_result->isComplete) {
-        addRecentFile(RecentKind::experiments, folder);
-    }
     Q_EMIT changed();
 }
 

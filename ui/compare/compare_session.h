@@ -6,6 +6,7 @@
 #include "ui/compare/compare_form.h"
 #include "ui/compare/comparison_controller.h"
 
+#include <QDeadlineTimer>
 #include <QObject>
 
 #include <memory>
@@ -31,11 +32,14 @@ public:
     /// Shows the comparison in \p folder. Fails while another one runs.
     void open(const QString& folder);
     void stop() { m_comparison.stop(); }  ///< The runs that have ended are kept and shown.
+    /// Continues the comparison of result(). Does nothing unless canResume().
+    void resume();
+    [[nodiscard]] bool canResume() const { return canExport() && !m_result->isComplete && !m_reading.isBusy(); }
     [[nodiscard]] bool isActive() const { return m_comparison.isActive(); }
     [[nodiscard]] const ComparisonController& comparison() const { return m_comparison; }
 
     /// Returns the comparison as far as it has run, or null if there is none. It is read from the folder in the
-    /// background whenever a run has ended, so it can lag behind comparison(), even after the end.
+    /// background from time to time, so it can lag behind comparison(), even after the end.
     [[nodiscard]] const std::shared_ptr<const ComparisonResult>& result() const { return m_result; }
     [[nodiscard]] const QString& folder() const { return m_resultFolder; }  ///< The folder of result().
 
@@ -52,6 +56,7 @@ Q_SIGNALS:
 
 private:
     void onPhaseChanged();
+    void onUpdated();
     void read(const QString& folder);
     void onRead(const QString& folder, const Result<ComparisonResult>& found);
 
@@ -60,9 +65,10 @@ private:
     ComparisonController m_comparison;
     std::shared_ptr<const ComparisonResult> m_result;
     QString m_resultFolder;
-    QString m_runningFolder;  ///< Empty unless runs are being executed.
-    QString m_nextToRead;     ///< A folder that waits for m_reading.
-    std::size_t m_endedRuns = 0;
+    QString m_runningFolder;        ///< Empty unless runs are being executed.
+    QString m_nextToRead;           ///< A folder that waits for m_reading.
+    std::size_t m_endedRuns = 0;    ///< As of the last reading of m_runningFolder.
+    QDeadlineTimer m_readingPause;  ///< Until it expires, m_runningFolder is not read again.
     BackgroundJob m_reading;
     BackgroundJob m_export;
 };

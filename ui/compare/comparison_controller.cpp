@@ -27,6 +27,12 @@ DataLoader cancelableDataLoader(DatasetLoader& loader, const std::stop_token& st
     };
 }
 
+Result<ComparisonPlan> planInFolder(const QString& folder)
+{
+    GOSSIP_TRY_ASSIGN(const ComparisonOutcome outcome, readComparisonFolder(folder.toStdString()));
+    return outcome.plan;
+}
+
 }  // namespace
 
 ComparisonController::ComparisonController(DatasetLoader& loader, QObject* parent) : QObject(parent), m_loader(loader)
@@ -49,7 +55,17 @@ void ComparisonController::planAndStart(const Planner& planner)
     }
     prepare([this, planner](const std::stop_token& stop) {
         const Result<ComparisonPlan> plan = planner([&stop](double) { return !stop.stop_requested(); });
-        return [this, plan] { onPlanned(plan); };
+        return [this, plan] { onPlanned(plan, {}); };
+    });
+}
+
+void ComparisonController::resume(const QString& folder)
+{
+    if (isActive()) {
+        return;
+    }
+    prepare([this, folder](const std::stop_token&) {
+        return [this, folder, plan = planInFolder(folder)] { onPlanned(plan, folder); };
     });
 }
 
@@ -63,7 +79,8 @@ void ComparisonController::prepare(const BackgroundJob::CancelableWork& work)
     }
 }
 
-void ComparisonController::onPlanned(const Result<ComparisonPlan>& plan)
+/// \param resumedFolder  Empty for a new comparison.
+void ComparisonController::onPlanned(const Result<ComparisonPlan>& plan, const QString& resumedFolder)
 {
     if (!plan) {
         failPreparation(plan.error());
@@ -73,10 +90,10 @@ void ComparisonController::onPlanned(const Result<ComparisonPlan>& plan)
         setPhase(Phase::idle);
         return;
     }
-    m_folder = reserveRunFolder(m_reservation, plan->firstScenario, "comparison-");
-    m_rows.clear();
+    const bool resumes = !resumedFolder.isEmpty();
+    m_folder = resumes ? resumedFolder : reserveRunFolder(m_reservation, plan->firstScenario, "comparison-");
     m_progress = {};
-    const ComparisonOptions options{.folder = QDir::toNativeSeparators(m_folder).toStdString()};
+    const ComparisonOptions options{.folder = QDir::toNativeSeparators(m_folder).toStdString(), .resume = resumes};
     prepare([this, options, planned = *plan](const std::stop_token& stop) {
         // A completion must be copyable, which the comparison is not.
         const auto started = std::make_shared<Result<std::unique_ptr<Comparison>>>(
@@ -117,9 +134,7 @@ void ComparisonController::poll()
         finish();
         return;
     }
-    // The comparison goes on meanwhile. In this order, the rows have every run that the progress counts as ended.
     m_progress = m_comparison->progress();
-    m_rows = m_comparison->rows();
     Q_EMIT updated();
 }
 
@@ -128,7 +143,6 @@ void ComparisonController::finish()
     m_pollTimer.stop();
     const ComparisonOutcome outcome = m_comparison->wait();  // This does not block, because the comparison has ended.
     m_progress = m_comparison->progress();
-    m_rows = outcome.rows;
     m_comparison.reset();
     const bool wasStopped = m_phase == Phase::stopping;
     setPhase(Phase::idle);

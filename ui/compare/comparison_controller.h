@@ -11,13 +11,12 @@
 
 #include <functional>
 #include <memory>
-#include <vector>
 
 namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Plans, starts, polls and stops a comparison for the GUI.
+/// Plans, starts, polls, stops and resumes a comparison for the GUI.
 ///
 /// Threading: lives on the GUI thread. Planning and loading run on a background thread.
 /// Ownership: the destructor stops the comparison, which can be continued later, and joins all threads.
@@ -33,8 +32,6 @@ public:
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
-    /// Returns the results of the runs that have ended.
-    [[nodiscard]] const std::vector<TrialResult>& rows() const { return m_rows; }
     [[nodiscard]] const ComparisonProgress& progress() const { return m_progress; }
     [[nodiscard]] const QString& folder() const { return m_folder; }
 
@@ -42,6 +39,8 @@ public:
     using Planner = std::function<Result<ComparisonPlan>(const std::function<bool(double)>& progress)>;
     /// Makes a plan and starts it in a new folder under runsFolder(). Does nothing while isActive().
     void planAndStart(const Planner& planner);
+    /// Continues the comparison in \p folder. Does nothing while isActive().
+    void resume(const QString& folder);
 
 public Q_SLOTS:
     void stop();
@@ -54,7 +53,7 @@ Q_SIGNALS:
 
 private:
     void prepare(const BackgroundJob::CancelableWork& work);
-    void onPlanned(const Result<ComparisonPlan>& plan);
+    void onPlanned(const Result<ComparisonPlan>& plan, const QString& resumedFolder);
     void onStarted(Result<std::unique_ptr<Comparison>> started);
     void failPreparation(const Error& problem);
     void poll();
@@ -63,7 +62,6 @@ private:
 
     DatasetLoader& m_loader;
     Phase m_phase = Phase::idle;
-    std::vector<TrialResult> m_rows;
     ComparisonProgress m_progress;
     QString m_folder;
     FolderReservation m_reservation;

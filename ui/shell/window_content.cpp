@@ -83,6 +83,9 @@ void WindowContent::makePages()
     connect(&m_sessions.pcs, &NodeSession::changed, this,
             [this] { m_topRow->setLookingForLeader(m_sessions.pcs.isLookingForLeader()); });
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
+    connect(m_comparePage, &ComparePage::experimentRequested, this,
+            [this](const ScenarioDocument& experiment) { m_sessions.loadIntoLab(experiment); });
+    connect(m_comparePage, &ComparePage::labRequested, this, [this] { setPage(MainWindow::Page::lab); });
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {
         m_messageBar->hide();
         setPage(MainWindow::Page::lab);

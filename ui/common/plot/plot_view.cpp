@@ -135,6 +135,7 @@ void PlotView::setCurrentItem(int item)
     m_currentItem = item;
     setAccessibleDescription(item >= 0 ? itemText(item) : QString());
     update();
+    Q_EMIT currentItemChanged();
 }
 
 /// Returns the marker that has \p item, or null.
