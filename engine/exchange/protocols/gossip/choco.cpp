@@ -399,6 +399,8 @@ void Choco::skipLateNeighbors(Worker& worker)
 {
     for (const Topology::Weight& column : neighborWeights(worker, m_round)) {
         NeighborState& neighbor = m_neighbors[column.worker];
+        // tryFinishRound() stops at the first late neighbor, so the differences of the others may still be buffered.
+        applyDifferences(neighbor);
         if (neighbor.round < m_round) {
             neighbor.absent = true;
             neighbor.buffered.clear();
@@ -468,7 +470,7 @@ void Choco::serialize(Archive& archive)
 ProtocolEntry chocoEntry()
 {
     const auto traffic = [](const Choco::Options& options, const TrafficInputs& run) {
-        return trafficOf(run.allNeighbors, double(options.messageBytes(run.parameterCount)));
+        return trafficOf(run.allNeighbors, double(run.chargedBytes(options.messageBytes(run.parameterCount))));
     };
     ProtocolEntry entry = makeEntry<Choco>(
         {.id = "choco",
