@@ -82,9 +82,12 @@ void captureLab(MainWindow& window)
 
 void captureComparison(MainWindow& window)
 {
+    const Settings network = {"network.latency_ms=30", "network.packet_loss=0.01"};
+    window.sessions().loadIntoLab(*bundledScenario("playground")->with(network));
     window.setPage(MainWindow::Page::compare);
-    user::click(window, ComparePage::tr("Repeat this race with %1 seeds").arg(window.sessions().compare.form().seeds));
-    waitUntil([&] { return window.sessions().compare.canExport(); });
+    user::click(window, ComparePage::tr("Start"));
+    const CompareSession& compare = window.sessions().compare;
+    waitUntil([&] { return compare.canExport() && compare.result()->isComplete; });
     capture(window, QStringLiteral("compare"));
 }
 

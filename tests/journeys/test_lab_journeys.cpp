@@ -118,7 +118,7 @@ void TestLabJourneys::waitForEnd()
 void TestLabJourneys::interfere(QRandomGenerator& random)
 {
     const QStringList buttons{"Slow down", "Crash", "Disconnect", "Restore all"};
-    const QStringList sliders{"Gossip probability", "Message loss", "Latency"};
+    const QStringList sliders{"Gossip probability", "Packet loss", "Latency"};
     const auto press = [this](const QString& name) {
         user::control<QPushButton>(window(), name).click();  // A disabled button does nothing.
     };
@@ -137,8 +137,9 @@ QString TestLabJourneys::repeatInCompare()
 {
     CompareSession& compare = window().sessions().compare;
     click(window(), "Compare");
-    user::control<QSpinBox>(window(), "Number of seeds").setValue(2);
-    click(window(), "Repeat this race with 2 seeds");
+    compare.form().seeds = 2;
+    click(window(), "Was it luck?");
+    click(window(), "Start");
     const bool hasEnded =
         QTest::qWaitFor([&] { return compare.canExport() && compare.result()->isComplete; }, kPatienceMs);
     return hasEnded ? compare.folder() : QString();
@@ -262,11 +263,11 @@ void TestLabJourneys::aRunUsesTheValuesThatAreShown()
     QTest::keyClick(&slider("Gossip probability"), Qt::Key_Right);
     QTest::keyClick(&window(), Qt::Key_F5);
     QCOMPARE(lab().control().phase(), RunSession::Phase::loading);
-    QTest::keyClick(&slider("Message loss"), Qt::Key_Right);
+    QTest::keyClick(&slider("Packet loss"), Qt::Key_Right);
     waitForStart();
     QCOMPARE(lab().history().selected()->scenario.workers.count, 9);
     QCOMPARE(initialExchangeProbability(lab().history().selected()->scenario.protocol), 0.21);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().history().selected()->latest().status.network.loss, 0.05, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().history().selected()->latest().status.network.packetLoss, 0.001, kPatienceMs);
 }
 
 void TestLabJourneys::aMistypedNumberKeepsTheSheetOpen()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_controls.h"
 
+#include "engine/compare/plan/larger_model.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/key_labels.h"
 #include "ui/common/display_text.h"
@@ -280,7 +281,7 @@ void CompareControls::refresh()
 
     const bool variesSetting = m_form.question == Question::whatIf;
     m_setting->setVisible(variesSetting);
-    m_modelStepTime->setVisible(variesSetting && m_form.setting.key == kModelSizeKey);
+    m_modelStepTime->setVisible(variesSetting && m_form.setting.key == compare::kModelSizeKey);
     if (variesSetting && isVisible()) {  // Finding the settings would slow down the Lab's sliders.
         offerSettings(document);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_form.h"
 
+#include "engine/compare/plan/larger_model.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 #include "ui/common/forms/value_text.h"
@@ -119,7 +120,7 @@ const std::vector<VariedSetting>& commonVariedSettings()
     static const std::vector<VariedSetting> settings = {{"network.latency_ms", QStringLiteral("1, 30, 150")},
                                                         {"network.packet_loss", QStringLiteral("0, 1, 3")},
                                                         {"network.bandwidth_mbps", QStringLiteral("0.1, 1, 10, 100")},
-                                                        {kModelSizeKey, QStringLiteral("10, 100, 1000")},
+                                                        {compare::kModelSizeKey, QStringLiteral("10, 100, 1000")},
                                                         {"workers.count", QStringLiteral("2, 4, 8")},
                                                         {"protocol.probability", QStringLiteral("2, 10, 50")},
                                                         {"protocol.tau", QStringLiteral("2, 10, 50")}};
@@ -175,7 +176,7 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
         request.vary.push_back(varied);
     }
     Settings settings = {kSimulatedClockSetting};
-    if (form.question == Question::whatIf && form.setting.key == kModelSizeKey) {
+    if (form.question == Question::whatIf && form.setting.key == compare::kModelSizeKey) {
         GOSSIP_TRY_ASSIGN(const std::string stepTime, modelStepSetting(form.modelStepMs));
         settings.push_back(stepTime);
     } else if (lab.workload == Workload::training && lab.faults.empty() && lab.stop.targetAccuracy == 0.0) {

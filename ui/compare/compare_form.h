@@ -12,8 +12,6 @@
 
 namespace gossip::ui {
 
-inline constexpr auto kModelSizeKey = "network.model_mb";
-
 /// A setting and the values to try for it.
 struct VariedSetting {
     std::string key;

@@ -34,8 +34,16 @@ constexpr int kCompareProgressSteps = 1000;
 /// Returns the keys that a comparison sets by itself, so that they do not count as differences from the Lab.
 std::vector<std::string> keysSetByComparisons()
 {
-    return {"clock",       "stop.seconds",         "stop.steps",
-            "stop.epochs", "stop.target_accuracy", "dataset.split.validation_share"};
+    return {"clock",
+            "stop.seconds",
+            "stop.steps",
+            "stop.epochs",
+            "stop.target_accuracy",
+            "dataset.split.validation_share",
+            "workload",
+            "workload_options.dimension",
+            "evaluation.every_s",
+            "recording.every_s"};
 }
 
 bool isSameExperiment(const Scenario& compared, const Scenario& lab)

@@ -25,8 +25,13 @@ namespace {
 constexpr qint64 kMinReadingPauseMs = 500;
 constexpr qint64 kPausePerReadingTime = 10;
 
-Result<ComparisonResult> readComparisonResult(const std::string& folder)
+/// \param running  What a running comparison has so far, which saves reading all its runs.
+Result<ComparisonResult> readComparisonResult(const std::string& folder,
+                                              const std::optional<ComparisonOutcome>& running)
 {
+    if (running) {
+        return comparisonResult(*running, folder);
+    }
     GOSSIP_TRY_ASSIGN(const ComparisonOutcome outcome, readComparisonFolder(folder));
     return comparisonResult(outcome, folder);
 }
@@ -133,10 +138,10 @@ void CompareSession::read(const QString& folder)
         m_nextToRead = folder;
         return;
     }
-    m_reading.start([this, folder]() -> BackgroundJob::Completion {
+    m_reading.start([this, folder, running = m_comparison.outcomeSoFar()]() -> BackgroundJob::Completion {
         QElapsedTimer readingTime;
         readingTime.start();
-        Result<ComparisonResult> result = readComparisonResult(folder.toStdString());
+        Result<ComparisonResult> result = readComparisonResult(folder.toStdString(), running);
         const qint64 pauseMs = std::max(kMinReadingPauseMs, kPausePerReadingTime * readingTime.elapsed());
         return [this, folder, pauseMs, found = std::move(result)] {
             m_readingPause.setRemainingTime(pauseMs);

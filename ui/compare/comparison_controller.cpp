@@ -69,6 +69,14 @@ void ComparisonController::resume(const QString& folder)
     });
 }
 
+std::optional<ComparisonOutcome> ComparisonController::outcomeSoFar() const
+{
+    if (!m_comparison) {
+        return std::nullopt;
+    }
+    return m_comparison->outcomeSoFar();
+}
+
 /// Runs \p work in the background. If the user cancels meanwhile, its completion finds the phase `stopping`.
 void ComparisonController::prepare(const BackgroundJob::CancelableWork& work)
 {

@@ -11,6 +11,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace gossip::ui {
 
@@ -33,6 +34,8 @@ public:
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
     [[nodiscard]] const ComparisonProgress& progress() const { return m_progress; }
+    /// Returns the plan and the runs that have ended, or nullopt unless the runs are being executed.
+    [[nodiscard]] std::optional<ComparisonOutcome> outcomeSoFar() const;
     [[nodiscard]] const QString& folder() const { return m_folder; }
 
     /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.

@@ -20,14 +20,12 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
-#include <QScrollBar>
 #include <QSignalSpy>
-#include <QSpinBox>
 #include <QTableWidget>
 #include <QTemporaryDir>
 
 #include <cmath>
-#include <tuple>
+#include <set>
 
 namespace test_compare_page {
 
@@ -43,12 +41,13 @@ Scenario tinyScenario()
         "protocol": {"id": "gosgd", "probability": 0.5}, "stop": {"steps": 100}})");
 }
 
-/// A page on the tiny scenario, with one seed.
+/// A page on the tiny scenario, which asks "Was it luck?" with one seed.
 struct Rig {
     Rig()
     {
         lab.load(gossip::ScenarioDocument(tinyScenario()));
         session.form().seeds = 1;
+        session.form().question = CompareForm::Question::luck;
         rebuild();
     }
 
@@ -60,6 +59,26 @@ struct Rig {
     }
 
     void type(const QString& name, const QString& text) const { user::control<QLineEdit>(*page, name).setText(text); }
+
+    /// Chooses an item of the menu "Add a protocol or rule…", or of one of its submenus.
+    void add(const QString& name) const
+    {
+        QMenu* menu = user::control<QPushButton>(*page, "Add a protocol or rule…").menu();
+        Q_EMIT menu->aboutToShow();
+        const QList<QAction*> items = menu->findChildren<QAction*>();
+        const auto item = std::ranges::find(items, name, &QAction::text);
+        QVERIFY(item != items.end());
+        (*item)->trigger();
+    }
+
+    void uncheck(const QStringList& names) const
+    {
+        for (const QString& name : names) {
+            user::control<QAbstractButton>(*page, name).setChecked(false);
+        }
+    }
+
+    [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*page).contains(text); }
 
     [[nodiscard]] bool waitForResult() const
     {
@@ -74,10 +93,8 @@ struct Rig {
     }
 
     [[nodiscard]] QTableWidget& table() const { return user::control<QTableWidget>(*page, "Table of the results"); }
-    [[nodiscard]] const report::Figure& figure() const
-    {
-        return user::control<PlotView>(*page, "Chart of the results").figure();
-    }
+    [[nodiscard]] PlotView& chart() const { return user::control<PlotView>(*page, "Chart of the results"); }
+    [[nodiscard]] const report::LineFigure& figure() const { return std::get<report::LineFigure>(chart().figure()); }
 
     DatasetLoader loader;
     LabSession lab{loader};
@@ -92,47 +109,50 @@ class TestComparePage : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { setRunsFolder(m_folder.path()); }
-    void theDefaultExampleCanBeComparedInEveryWay();
-    void protocolsGiveTheVerdictAndTableOfTheEngine();
-    void twoSettingsGiveAHeatMapThatFits();
-    void equalTrafficIsPlottedAgainstTraffic();
+    void everyQuestionCanBeAskedOfEveryExample();
+    void aRaceGivesTheVerdictAndTableOfTheEngine();
     void theLabsRuleIsComparedWithAnEarlierVersion();
-    void theLabsRaceIsSelectedUntilTheUserChoosesOtherwise();
+    void luckIsAboutTheLabsRace();
     void aRepeatedRaceEndsAtTheTargetAndItsChartAgrees();
-    void runsGoOnIfTheyHaveABudgetOrFaults();
-    void tunedSettingsAreShown();
+    void runsGoOnIfTheyHaveFaults();
+    void aSelectedPointIsTriedInTheLab();
     void aMistakeInTheFormIsExplained();
     void theFormAndTheResultSurviveARebuild();
-    void aComparisonCanBeStopped();
+    void aStoppedComparisonIsResumedFromItsFolder();
     void anEarlierComparisonOpensAndExports();
-    void protocolsAreJudgedOnTheSameNetwork();
-    void theWorkersOfEveryExampleCanBeVaried();
+    void anySettingGoesOnTheHorizontalAxis();
+    void aLargerModelNeedsItsStepTime();
 
 private:
     ThemeStore m_theme;
     QTemporaryDir m_folder;
 };
 
-void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
+void TestComparePage::everyQuestionCanBeAskedOfEveryExample()
 {
-    using Vary = CompareForm::Vary;
-    for (const auto& [vary, variants] : {std::pair(Vary::protocol, 2), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
-        CompareForm form;
-        form.vary = vary;
-        form.protocols = {"gosgd-rr", "isolated"};
-        const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, labExamples().front()));
-        QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-        QCOMPARE(int(plan->variants.size()), variants);
-        QCOMPARE(plan->seeds.size(), std::size_t(10));
-        QVERIFY(plan->firstScenario.clock == Clock::simulated);
+    using enum CompareForm::Question;
+    for (const ScenarioDocument& example : labExamples()) {
+        for (const CompareForm::Question question : {luck, recommendation, whatIf}) {
+            CompareForm form;
+            form.question = question;
+            form.rival = exampleRival(example);
+            form.setting = {"workers.count", "2, 4, 8"};
+            const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, example));
+            QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
+            QCOMPARE(int(plan->protocols.size()), question == luck ? 2 : 4);
+            QCOMPARE(plan->searches, question == recommendation);
+            QCOMPARE(plan->firstScenario.workers.count == 2, question == whatIf);
+            QCOMPARE(plan->seeds.size(), std::size_t(10));
+            QVERIFY(plan->firstScenario.clock == Clock::simulated);
+        }
     }
 }
 
-void TestComparePage::protocolsGiveTheVerdictAndTableOfTheEngine()
+void TestComparePage::aRaceGivesTheVerdictAndTableOfTheEngine()
 {
     Rig rig;
-    QVERIFY(user::visibleText(*rig.page).contains("can be luck"));
-    user::click(*rig.page, protocolText("local-sgd"));
+    QVERIFY(rig.shows("can be luck"));
+    rig.lab.settings().setRivalProtocol("local-sgd");
     QVERIFY(rig.compare());
 
     const std::string folder = rig.session.folder().toStdString();
@@ -140,37 +160,12 @@ void TestComparePage::protocolsGiveTheVerdictAndTableOfTheEngine()
     const report::Table table = report::variantTable(result);
     QVERIFY(user::visibleText(*rig.page).contains(engineText(result.verdict)));
     QVERIFY(!user::visibleText(*rig.page).contains("can be luck"));
-    QCOMPARE(rig.table().rowCount(), 3);
+    QCOMPARE(rig.table().rowCount(), 2);
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        QCOMPARE(rig.table().item(2, int(column))->text(), engineText(table.rows[2].cells[column]));
+        QCOMPARE(rig.table().item(1, int(column))->text(), engineText(table.rows[1].cells[column]));
     }
-    QCOMPARE(std::get<report::LineFigure>(rig.figure()).lines.at(2).name.str(), "Local SGD");
+    QCOMPARE(rig.figure().lines.at(1).name.str(), "Local SGD");
     QCOMPARE(recentFiles(RecentKind::experiments).value(0), rig.session.folder());
-}
-
-void TestComparePage::twoSettingsGiveAHeatMapThatFits()
-{
-    Rig rig;
-    user::choose(*rig.page, "What to vary", "Two settings");
-    rig.type("Values", QStringLiteral("２０、50 %, 100"));
-    QVERIFY(rig.compare());
-    QCOMPARE(rig.session.result()->plan.firstScenario.protocol.parameters.at("probability"), 0.2);
-    QVERIFY(std::holds_alternative<report::HeatMap>(rig.figure()));
-    QCOMPARE(rig.table().rowCount(), 9);
-    QTRY_VERIFY_WITH_TIMEOUT(!rig.table().verticalScrollBar()->isVisible() &&
-                                 !rig.table().horizontalScrollBar()->isVisible(),
-                             user::kPatienceMs);
-    QCOMPARE(rig.page->size(), QSize(1366, 680));
-}
-
-void TestComparePage::equalTrafficIsPlottedAgainstTraffic()
-{
-    Rig rig;
-    user::click(*rig.page, "Equal traffic");
-    rig.type("Traffic per run", "0.05");
-    QVERIFY(rig.compare());
-    QCOMPARE(rig.session.result()->plan.variants.front().trafficBudget, 50000.0);
-    QVERIFY(std::get<report::LineFigure>(rig.figure()).x.isBytes);
 }
 
 void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()
@@ -179,42 +174,27 @@ void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()
     const RuleVersion earlier = RuleSession::keep("function on_start() n = 1 end");
     QVERIFY(rig.lab.rules().edit("function on_start() n = 2 end"));
     rig.lab.load(ScenarioDocument(tinyScenario()));
-    rig.session.form().protocols = {"gosgd"};
-    user::click(*rig.page, "Equal traffic");
-    user::click(*rig.page, "Your rule");
-    QVERIFY(!user::control<QAbstractButton>(*rig.page, "Equal traffic").isEnabled());
-    QVERIFY(user::visibleText(*rig.page).contains("A rule decides for itself"));
-    QMenu* others = user::control<QPushButton>(*rig.page, "Other rules").menu();
-    Q_EMIT others->aboutToShow();
-    const QList<QAction*> items = others->actions();
-    (*std::ranges::find(items, earlier.name(), &QAction::text))->trigger();
+    user::click(*rig.page, "What if … changes?");
+    rig.type("Values", "5");
+    rig.uncheck({"Update gossip", "Local SGD", "All-reduce SGD"});
+    rig.add("Your rule");
+    rig.add(earlier.name());
     QVERIFY(rig.compare());
     const ComparisonPlan& plan = rig.session.result()->plan;
     QCOMPARE(trialScenario(plan, plan.runs.at(1))->protocol.script, "function on_start() n = 2 end");
     QCOMPARE(trialScenario(plan, plan.runs.at(2))->protocol.script, "function on_start() n = 1 end");
-    QCOMPARE(rig.table().findItems(earlier.name(), Qt::MatchExactly).size(), 1);
-    QCOMPARE(rig.table().item(1, 0)->text(), rig.lab.rules().versionOf(rig.lab.rules().text()).name());
+    QCOMPARE(rig.table().findItems(earlier.name(), Qt::MatchStartsWith).size(), 1);
+    QVERIFY(rig.table().item(1, 0)->text().startsWith(rig.lab.rules().versionOf(rig.lab.rules().text()).name()));
 }
 
-void TestComparePage::theLabsRaceIsSelectedUntilTheUserChoosesOtherwise()
+void TestComparePage::luckIsAboutTheLabsRace()
 {
     Rig rig;
-    const auto isSelected = [&](const char* name) {
-        return user::control<QAbstractButton>(*rig.page, name).isChecked();
-    };
-    user::control<QSpinBox>(*rig.page, "Number of seeds").setValue(10);
-    QVERIFY(isSelected("GoSGD") && isSelected("All-reduce SGD"));  // The Lab has no rival.
+    QVERIFY(rig.shows("GoSGD against All-reduce SGD"));  // The Lab has no rival.
     rig.lab.load(*ScenarioDocument(tinyScenario()).with({"protocol.id=allreduce"}));
-    QVERIFY(rig.session.form().protocols == std::vector<std::string>({"allreduce", "gosgd"}));
-    rig.lab.load(ScenarioDocument(tinyScenario()));
+    QVERIFY(rig.shows("All-reduce SGD against GoSGD"));
     rig.lab.settings().setRivalProtocol(kRuleId);
-    QVERIFY(isSelected("Your rule") && isSelected("GoSGD") && !isSelected("All-reduce SGD"));
-    QVERIFY(user::control<QAbstractButton>(*rig.page, "Repeat this race with 10 seeds").isEnabled());
-    user::click(*rig.page, "GoSGD");
-    QVERIFY(user::control<QAbstractButton>(*rig.page, "Start").isEnabled());
-    rig.rebuild();
-    rig.lab.settings().setRivalProtocol("isolated");
-    QVERIFY(isSelected("Your rule") && !isSelected("GoSGD") && !isSelected("Local only"));
+    QVERIFY(rig.shows("All-reduce SGD against Your rule"));
 }
 
 void TestComparePage::aRepeatedRaceEndsAtTheTargetAndItsChartAgrees()
@@ -222,60 +202,70 @@ void TestComparePage::aRepeatedRaceEndsAtTheTargetAndItsChartAgrees()
     Rig rig;
     rig.lab.load(
         *bundledScenario("playground")->with({"stop.seconds=35", "evaluation.every_s=1", "evaluation.goal=0.8"}));
-    user::control<QSpinBox>(*rig.page, "Number of seeds").setValue(3);
-    user::click(*rig.page, "Repeat this race with 3 seeds");
-    QVERIFY(rig.waitForResult());
+    rig.session.form().seeds = 3;
+    QVERIFY(rig.compare());
     const VariantResult& gossip = rig.session.result()->variants.at(0);
     QVERIFY(std::abs(gossip.timeS->mean - gossip.timeToTargetS->mean - 1.0) < 0.1);
     QVERIFY(user::visibleText(*rig.page).contains("while Local only misses it in 3 of 3 runs."));
     QVERIFY(rig.table().item(1, 1)->text().startsWith("ends at "));
     QCOMPARE(rig.table().columnCount(), 4);  // An accuracy at the target would say nothing.
-    const std::vector<report::Line>& lines = std::get<report::LineFigure>(rig.figure()).lines;
+    const std::vector<report::Line>& lines = rig.figure().lines;
     QCOMPARE(lines.at(0).points.back().x, gossip.timeToTargetS->mean);
     QCOMPARE(lines.at(0).points.back().y, 0.8);
     QVERIFY(std::ranges::is_sorted(lines.at(0).points, {}, &report::Point::x));
     QVERIFY(lines.at(1).points.back().x <= 1.5 * gossip.timeToTargetS->mean);
 }
 
-void TestComparePage::runsGoOnIfTheyHaveABudgetOrFaults()
+void TestComparePage::runsGoOnIfTheyHaveFaults()
 {
     CompareForm form;
-    form.protocols = {"gosgd"};
     const ScenarioDocument calm = labExamples().front();
     const auto stopOf = [&form](const ScenarioDocument& scenario) {
         return comparisonRequest(form, scenario)->scenario.scenario().stop.targetAccuracy;
     };
     QCOMPARE(stopOf(calm), calm.scenario().evaluation.goal);
     QCOMPARE(stopOf(*calm.with({R"(faults=[{"at_s": 30, "kind": "crash", "workers": [1]}])"})), 0.0);
-    form.hasEqualTraffic = true;
-    QCOMPARE(stopOf(calm), 0.0);
 }
 
-void TestComparePage::tunedSettingsAreShown()
+void TestComparePage::aSelectedPointIsTriedInTheLab()
 {
     Rig rig;
-    user::click(*rig.page, "Tune each variant first");
+    const QSignalSpy switches(rig.page.get(), &ComparePage::labRequested);
+    const QSignalSpy loads(rig.page.get(), &ComparePage::experimentRequested);
+    user::click(*rig.page, "What should we use?");
+    rig.uncheck({"GoSGD", "Update gossip", "All-reduce SGD"});
     QVERIFY(rig.compare());
-    QVERIFY(user::visibleText(*rig.page).contains("the curves refer to the validation data"));
-    for (const TrialResult& row : ComparisonOutcome(*readComparisonFolder(rig.session.folder().toStdString())).rows) {
-        QVERIFY(std::abs(row.curve.back().accuracy - *row.validationScore) < 1e-4);
+    QVERIFY(rig.figure().markers.size() > 1);
+    std::set<double> periods;
+    for (const report::Marker& marker : rig.figure().markers) {
+        QTest::mouseClick(&rig.chart(), Qt::LeftButton, {}, rig.chart().itemRect(marker.item).center().toPoint());
+        user::click(*rig.page, "Try in the Lab");
+        const Scenario& tried = rig.lab.settings().scenario();
+        QCOMPARE(tried.protocol.id, "local-sgd");
+        QVERIFY(tried.clock == Clock::live);
+        periods.insert(tried.protocol.parameters.at("tau"));
     }
-    const int last = rig.table().columnCount() - 1;
-    QCOMPARE(rig.table().horizontalHeaderItem(last)->text(), "Learning rate");
-    QVERIFY(rig.table().item(0, last - 1)->text().startsWith("Gossip probability "));
+    QVERIFY(periods.size() > 1);
+    QCOMPARE(switches.size(), std::ssize(rig.figure().markers));
+    QVERIFY(loads.isEmpty());
+
+    // The point was found on another network than the Lab has now, so its own scenario comes with it.
+    QCOMPARE(rig.lab.settings().setField("network.latency_ms", "77"), QString());
+    user::click(*rig.page, "Try in the Lab");
+    QCOMPARE(loads.size(), 1);
 }
 
 void TestComparePage::aMistakeInTheFormIsExplained()
 {
     Rig rig;
-    user::choose(*rig.page, "What to vary", "One setting");
-    user::choose(*rig.page, "Setting", "Message loss");
+    user::click(*rig.page, "What if … changes?");
+    user::choose(*rig.page, "Setting", "Packet loss");
     for (const char* values : {"", "10, much", "10, 150"}) {
         rig.type("Values", values);
         user::click(*rig.page, "Start");
         QCOMPARE(rig.failures.size(), 1);
         QCOMPARE(rig.failures.takeFirst().front().toString(),
-                 "Message loss: enter numbers from 0 to 100, separated by commas.");
+                 "Packet loss: enter numbers from 0 to 100, separated by commas.");
         QVERIFY(!rig.session.isActive());
     }
 }
@@ -283,14 +273,15 @@ void TestComparePage::aMistakeInTheFormIsExplained()
 void TestComparePage::theFormAndTheResultSurviveARebuild()
 {
     Rig rig;
-    user::choose(*rig.page, "What to vary", "One setting");
+    user::click(*rig.page, "What if … changes?");
     user::choose(*rig.page, "Setting", "Latency");
     rig.type("Values", "1, 5");
-    user::control<QSpinBox>(*rig.page, "Number of seeds").setValue(2);
-    QCOMPARE(rig.lab.settings().setField("network.loss", "0.5"), QString());
+    rig.uncheck({"Update gossip", "Local SGD", "All-reduce SGD"});
+    QCOMPARE(rig.lab.settings().setField("network.packet_loss", "0.01"), QString());
     QCOMPARE(rig.lab.settings().setField("network.latency_ms", "77"), QString());  // The variants replace this value.
     QVERIFY(rig.compare());
-    QVERIFY(user::visibleText(*rig.page).contains("GoSGD · loss 50 % · Simulated time"));
+    QVERIFY(user::visibleText(*rig.page).contains("GoSGD · 1 % packet loss · Simulated time"));
+    QVERIFY(rig.shows("2 workers, 77 ms, 1 % packet loss"));
 
     Scenario other = tinyScenario();
     other.title["en"] = "Another";
@@ -299,21 +290,33 @@ void TestComparePage::theFormAndTheResultSurviveARebuild()
     rig.rebuild();
     QCOMPARE(user::control<QComboBox>(*rig.page, "Setting").currentText(), "Latency");
     QCOMPARE(user::control<QLineEdit>(*rig.page, "Values").text(), "1, 5");
-    QCOMPARE(user::control<QSpinBox>(*rig.page, "Number of seeds").value(), 2);
+    QVERIFY(!user::control<QAbstractButton>(*rig.page, "Local SGD").isChecked());
     QCOMPARE(rig.table().rowCount(), 2);
     QVERIFY(user::visibleText(*rig.page).contains("Tiny stripes"));
 }
 
-void TestComparePage::aComparisonCanBeStopped()
+void TestComparePage::aStoppedComparisonIsResumedFromItsFolder()
 {
+    Rig stopped;
+    stopped.session.form().seeds = 30;
+    // Stopping as soon as the runs begin does not depend on how fast they are.
+    const auto stopIfRunning = [&stopped](ComparisonController::Phase phase) {
+        if (phase == ComparisonController::Phase::running) {
+            user::control<QAbstractButton>(*stopped.page, "Stop").click();
+        }
+    };
+    connect(&stopped.session.comparison(), &ComparisonController::phaseChanged, this, stopIfRunning);
+    user::click(*stopped.page, "Start");
+    QTRY_VERIFY_WITH_TIMEOUT(user::findIn<QAbstractButton>(*stopped.page, "Resume") != nullptr, user::kPatienceMs);
+    QVERIFY(stopped.failures.isEmpty());
+
     Rig rig;
-    QCOMPARE(rig.lab.settings().setField("stop.steps", "100000000"), QString());
-    user::click(*rig.page, "Start");
-    QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains("0 of 2 runs"), user::kPatienceMs);
-    user::click(*rig.page, "Stop");
-    QTRY_VERIFY_WITH_TIMEOUT(!rig.session.isActive(), user::kPatienceMs);
-    QVERIFY(user::control<QAbstractButton>(*rig.page, "Start").isEnabled());
-    QVERIFY(rig.failures.isEmpty());
+    rig.session.open(recentFiles(RecentKind::experiments).value(0));
+    user::click(*rig.page, "Resume");
+    QVERIFY(rig.waitForResult());
+    QCOMPARE(rig.session.folder(), stopped.session.folder());
+    QCOMPARE(rig.session.result()->variants.at(1).runs, 30);
+    QVERIFY(user::findIn<QAbstractButton>(*rig.page, "Resume") == nullptr);
 }
 
 void TestComparePage::anEarlierComparisonOpensAndExports()
@@ -348,34 +351,42 @@ void TestComparePage::anEarlierComparisonOpensAndExports()
     QCOMPARE(rig.session.folder(), earlier.session.folder());
 }
 
-void TestComparePage::protocolsAreJudgedOnTheSameNetwork()
+void TestComparePage::anySettingGoesOnTheHorizontalAxis()
 {
     Rig rig;
-    for (const auto& [choice, network, x] : {std::tuple("Protocol and latency", "Latency 150 ms — ", 150.0),
-                                             {"Protocol and message loss", "Message loss 30 % — ", 30.0}}) {
+    user::click(*rig.page, "What if … changes?");
+    rig.uncheck({"GoSGD", "Update gossip"});
+    QCOMPARE(user::control<QComboBox>(*rig.page, "Setting").findText("Gossip probability"), -1);
+    for (const char* setting : {"Packet loss", "Jitter"}) {
         const auto earlier = rig.session.result();
-        user::choose(*rig.page, "What to vary", choice);
+        user::choose(*rig.page, "Setting", setting);
+        rig.type("Values", QStringLiteral("１、2, 3"));
         user::click(*rig.page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(rig.session.result() != earlier, user::kPatienceMs);
         QVERIFY(rig.waitForResult());
-        QVERIFY(rig.session.result()->verdict.str().starts_with(network));
-        const std::vector<report::Line>& lines = std::get<report::LineFigure>(rig.figure()).lines;
+        QVERIFY(engineText(rig.figure().x.title).startsWith(setting));
+        const std::vector<report::Line>& lines = rig.figure().lines;
         QCOMPARE(lines.size(), std::size_t(2));
         QCOMPARE(lines[1].name.str(), "All-reduce SGD");
-        QCOMPARE(lines[1].points.at(2).x, x);
+        QCOMPARE(lines[1].points.at(2).x, 3.0);
     }
 }
 
-void TestComparePage::theWorkersOfEveryExampleCanBeVaried()
+void TestComparePage::aLargerModelNeedsItsStepTime()
 {
-    CompareForm form;
-    form.vary = CompareForm::Vary::oneSetting;
-    form.settings[0] = {"workers.count", "2, 4, 8"};
-    for (const ScenarioDocument& example : labExamples()) {
-        const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, example));
-        QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-        QCOMPARE(plan->firstScenario.workers.count, 2);
-    }
+    Rig rig;
+    QCOMPARE(rig.lab.settings().setField("network.bandwidth_mbps", "1000"), QString());
+    user::click(*rig.page, "What if … changes?");
+    rig.uncheck({"GoSGD", "Update gossip", "Local SGD"});
+    user::choose(*rig.page, "Setting", "Model size");
+    user::click(*rig.page, "Start");
+    QVERIFY(rig.failures.takeFirst().front().toString().contains("one training step"));
+    rig.type("Step time of that model", "400");
+    QVERIFY(rig.compare());
+    const ComparisonPlan& plan = rig.session.result()->plan;
+    QCOMPARE(plan.firstScenario.workers.stepMs, 400.0);
+    QCOMPARE(plan.firstScenario.network.modelMb, 10.0);
+    QCOMPARE(rig.lab.settings().scenario().workers.stepMs, 10.0);
 }
 
 QTEST_MAIN(TestComparePage)

@@ -8,6 +8,8 @@
 #include "ui/lab/lab_page.h"
 #include "ui/lab/session/lab_session.h"
 
+#include <QDialog>
+#include <QLineEdit>
 #include <QSettings>
 #include <QSlider>
 #include <QTemporaryDir>
@@ -77,6 +79,42 @@ private Q_SLOTS:
         QVERIFY(rounds.isEnabled());
         QCOMPARE(lab.settings().setField("protocol.interval", "0.5"), QString());
         QVERIFY(!rounds.isEnabled());
+    }
+
+    void droppedMessagesHaveASliderOnlyIfThereAreAny()
+    {
+        LabSession lab(m_loader);
+        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax"}));
+        LabPage page(lab);
+        page.show();
+        QVERIFY(user::findIn<QSlider>(page, "Dropped messages") == nullptr);
+        QCOMPARE(lab.settings().setField("network.loss", "0.2"), QString());
+        auto& slider = user::control<QSlider>(page, "Dropped messages");
+        slider.setFocus();
+        QTest::keyClick(&slider, Qt::Key_Home);
+        QCOMPARE(lab.settings().scenario().network.loss, 0.0);
+        QVERIFY(slider.isVisible());  // It must not vanish under the user's hand.
+    }
+
+    void myNetworkRefusesImpossibleValues()
+    {
+        LabSession lab(m_loader);
+        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax"}));
+        LabPage page(lab);
+        page.show();
+        user::click(page, "My network…");
+        const QDialog& dialog = *page.findChild<QDialog*>();
+        user::control<QLineEdit>(dialog, "Round trip").setText("60");
+        user::control<QLineEdit>(dialog, "Ping loss").setText("120");
+        user::click(dialog, "Apply");
+        QVERIFY(dialog.isVisible());
+        QVERIFY(user::visibleText(dialog).contains("Ping loss must be 0–100 % (you entered 120)."));
+        QCOMPARE(lab.settings().scenario().network.latencyMs, 0.0);
+
+        user::control<QLineEdit>(dialog, "Ping loss").setText("19 %");
+        user::click(dialog, "Apply");
+        QCOMPARE(user::control<QSlider>(page, "Latency").accessibleDescription(), "30 ms");
+        QCOMPARE(user::control<QSlider>(page, "Packet loss").accessibleDescription(), "10 %");
     }
 };
 

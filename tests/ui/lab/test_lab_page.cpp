@@ -110,16 +110,16 @@ private Q_SLOTS:
     void aSliderActsAtOnceIsMarkedAndStays()
     {
         startAndWaitForAScore();
-        QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"), Qt::Key_End);
-        QTRY_COMPARE_WITH_TIMEOUT(status().network.loss, 1.0, kPatienceMs);
+        QTest::keyClick(&user::control<QSlider>(*m_page, "Packet loss"), Qt::Key_End);
+        QTRY_COMPARE_WITH_TIMEOUT(status().network.packetLoss, 0.1, kPatienceMs);
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
             QTRY_COMPARE_WITH_TIMEOUT(chart(name).faultSpans.size(), std::size_t{1}, kPatienceMs);
         }
         QVERIFY(!user::control<QAbstractButton>(*m_page, "Restore all").isEnabled());  // A setting is not a fault.
         stop();
         startAndWaitForAScore();
-        QCOMPARE(m_lab->history().selected()->scenario.network.loss, 1.0);
-        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "Gossip: GoSGD, loss 100 %", kPatienceMs);
+        QCOMPARE(m_lab->history().selected()->scenario.network.packetLoss, 0.1);
+        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "Gossip: GoSGD, 10 % packet loss", kPatienceMs);
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -400,7 +400,7 @@ private Q_SLOTS:
                 user::control<QSpinBox>(*m_page, "Workers").setValue(pick(std::vector{1, 2, 6, 30}));
             },
             [&] {
-                QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"),
+                QTest::keyClick(&user::control<QSlider>(*m_page, "Packet loss"),
                                 random() % 2 == 0 ? Qt::Key_End : Qt::Key_Home);
             },
             [&] { QTest::keyClick(&user::control<TimeChart>(*m_page, "Training loss"), Qt::Key_Left); },
@@ -488,7 +488,7 @@ private Q_SLOTS:
                                   {"at_s": 1.5, "kind": "crash", "workers": [2]}])"}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
-        QCOMPARE(runs().item(0, 0)->text(), "Update gossip, loss 10 % and 2 more");
+        QCOMPARE(runs().item(0, 0)->text(), "Update gossip, 10 % dropped messages and 2 more");
         QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().item(0, 2)->text()).hasMatch());
     }
 

@@ -41,19 +41,19 @@ private Q_SLOTS:
 
     void anEditAppliesAtOnceAndCanBeReset()
     {
-        type(u"Message loss"_s, u"25"_s);
+        type(u"Dropped messages"_s, u"25"_s);
         QCOMPARE(settings().network.loss, 0.25);
         QVERIFY(m_sheet->isVisible());
         user::click(*m_sheet, u"Reset"_s);
         QCOMPARE(settings().network.loss, 0.0);
-        QCOMPARE(line(u"Message loss"_s).text(), u"0"_s);
+        QCOMPARE(line(u"Dropped messages"_s).text(), u"0"_s);
     }
 
     void anInvalidEditChangesNothing()
     {
         type(u"Worker names"_s, u"a, b"_s);
         QVERIFY(shows(u"there are 2 names for 4 workers"_s));
-        type(u"Message loss"_s, u"120"_s);
+        type(u"Dropped messages"_s, u"120"_s);
         QVERIFY(shows(u"you entered 120"_s));
         QCOMPARE(toJson(settings()), toJson(m_lab->settings().experiment().scenario()));
         type(u"Worker names"_s, u"a, b, c, d"_s);

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Follows an engineer from what ping prints, or from his own images, to a protocol, a setting and a report.
+// Labels: threads long
+#include "tests/datasets/support/user_files.h"
+#include "tests/ui/support/window_rig.h"
+
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QTimer>
+
+namespace test_compare_journeys {
+
+using namespace gossip;
+using namespace gossip::ui;
+using user::kPatienceMs;
+
+class TestCompareJourneys : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs); }
+    void init() { m_rig.open(); }
+    void cleanup()
+    {
+        m_rig.close();
+        BackgroundJob::waitForPendingWork();
+    }
+
+    void pingAndBandwidthLeadToASettingAndAReport();
+    void theUsersOwnDataGetARecommendation();
+
+private:
+    [[nodiscard]] MainWindow& window() { return *m_rig.window; }
+    [[nodiscard]] CompareSession& compare() { return window().sessions().compare; }
+    [[nodiscard]] bool shows(const QString& text) { return user::visibleText(window()).contains(text); }
+    void click(const QString& name) { user::click(window(), name); }
+    void type(const QString& name, const QString& text) { user::control<QLineEdit>(window(), name).setText(text); }
+    [[nodiscard]] bool askWhatToUse();
+
+    WindowRig m_rig;
+    QTemporaryDir m_files;
+};
+
+/// Three seeds instead of ten keep the test short.
+bool TestCompareJourneys::askWhatToUse()
+{
+    compare().form().seeds = 3;
+    click("Start");
+    return QTest::qWaitFor([this] { return compare().canExport() && compare().result()->isComplete; }, 4 * kPatienceMs);
+}
+
+void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()
+{
+    window().sessions().loadIntoLab(*ScenarioDocument(endlessScenario()).with({"stop.seconds=2"}));
+    click("Compare");
+    click("My network…");
+    type("Round trip", "60");
+    type("Ping loss", "2");
+    type("Bandwidth", "20");
+    type("Workers", "3");
+    type("Step time", "25");
+    click("Apply");
+    QVERIFY(shows("3 workers, 30 ms, 1 % packet loss, 20 Mbit/s"));
+
+    QVERIFY(askWhatToUse());
+    const ComparisonPlan& plan = compare().result()->plan;
+    QCOMPARE(plan.protocols.size(), std::size_t(4));
+    QCOMPARE(plan.firstScenario.network.latencyMs, 30.0);
+    QCOMPARE(plan.firstScenario.workers.stepMs, 25.0);
+
+    const QString report = m_files.filePath("for the manager.pdf");
+    QTimer::singleShot(0, this, [&report] {
+        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+        dialog->findChild<QLineEdit*>("fileNameEdit")->setText(report);
+        static_cast<QDialog*>(dialog)->accept();
+    });
+    click("Export…");
+    QTRY_VERIFY_WITH_TIMEOUT(shows(report), kPatienceMs);
+
+    const Scenario recommended = plan.scenario.with(settingsOfPoint(*compare().result(), -1))->scenario();
+    click("Try in the Lab");
+    QCOMPARE(window().page(), MainWindow::Page::lab);
+    click("Start");
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().history().selected() != nullptr, kPatienceMs);
+    const Scenario& tried = m_rig.lab().history().selected()->scenario;
+    QCOMPARE(tried.protocol.id, recommended.protocol.id);
+    QVERIFY(tried.protocol.parameters == recommended.protocol.parameters);
+    QCOMPARE(tried.training.learningRate, recommended.training.learningRate);
+    QCOMPARE(tried.network.bandwidthMbps, 20.0);
+}
+
+void TestCompareJourneys::theUsersOwnDataGetARecommendation()
+{
+    using user_files::images;
+    const QString folder = m_files.filePath("parts");
+    user_files::write(folder, images("A/good", 30, 1, 20) + images("A/defect", 10, 2, 120) +
+                                  images("B/good", 30, 3, 20) + images("B/defect", 10, 4, 120));
+    dropFiles(window(), {folder});
+    click("They are sites");
+    ImportSession& import = window().sessions().yourData.importSession();
+    QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), kPatienceMs);
+    // The training is shortened, which a user would not need to do.
+    QVERIFY(import.choose("model.id", "\"softmax\"") && import.choose("stop.steps", "100"));
+    click("Start the study");
+    click("Watch it train");
+
+    click("Compare");
+    QVERIFY(shows("From the Lab: parts"));
+    click("Update gossip");
+    click("All-reduce SGD");
+    QVERIFY(askWhatToUse());
+    QCOMPARE(compare().result()->plan.firstScenario.dataset.path, folder.toStdString());
+    click("Try in the Lab");
+    QCOMPARE(m_rig.lab().settings().scenario().dataset.path, folder.toStdString());
+}
+
+QTEST_MAIN(TestCompareJourneys)
+
+}  // namespace test_compare_journeys
+
+#include "test_compare_journeys.moc"
