@@ -87,7 +87,7 @@ void limitRun(VariantDraft& variant, const Scenario& own)
 
 Result<void> checkLargerModelRequest(const PlanDraft& draft, const std::vector<Scenario>& scenarios)
 {
-    if (draft.plan.tunes() || !draft.file.value("match_traffic", Json()).empty()) {
+    if (draft.plan.searches || !draft.file.value("match_traffic", Json()).empty()) {
         return error(GOSSIP_TEXT("With network.model_mb, nothing can be tuned or matched in traffic, because accuracy "
                                  "does not carry over to another model. Vary the exchange rate instead."));
     }
