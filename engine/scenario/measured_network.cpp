@@ -49,7 +49,7 @@ MeasuredNetwork measuredNetworkOf(const Scenario& scenario)
             .pingLoss = 1.0 - arriving * arriving,
             .bandwidthMbps = scenario.network.bandwidthMbps,
             .workers = workers.count,
-            .stepMs = givesStepTime(workers) ? workers.stepMs : defaultStepMs(Clock::simulated)};
+            .stepMs = givesStepTime(workers) ? workers.stepMs : scenario::defaultStepMs(Clock::simulated)};
 }
 
 Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario)

@@ -230,9 +230,12 @@ void ComparePage::showResult(const ComparisonResult& result)
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());
     report::Blocks blocks = report::comparisonOverview(result);
-    const LocalizedText subtitle = literalText(conditions.join(QStringLiteral(" · ")));
-    // The first block is the headline.
-    blocks.insert(blocks.begin() + 1, report::Paragraph{report::Paragraph::Kind::note, {subtitle}});
+    // The first block is the headline. Only its first sentence is set in large type.
+    std::vector<LocalizedText>& headline = std::get<report::Paragraph>(blocks.front()).sentences;
+    std::vector<LocalizedText> subtitle(headline.begin() + 1, headline.end());
+    headline.resize(1);
+    subtitle.push_back(literalText(conditions.join(QStringLiteral(" · "))));
+    blocks.insert(blocks.begin() + 1, report::Paragraph{report::Paragraph::Kind::note, subtitle});
     m_view->setBlocks(std::move(blocks));
 }
 
