@@ -3,6 +3,7 @@
 // Labels: threads long
 #include "tests/datasets/support/user_files.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/lab/session/examples.h"
 
 #include <QFileDialog>
 #include <QLineEdit>
@@ -50,14 +51,15 @@ bool TestCompareJourneys::askWhatToUse()
 
 void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()
 {
-    window().sessions().loadIntoLab(*ScenarioDocument(endlessScenario()).with({"stop.seconds=2"}));
+    const Settings easyPoints = {"dataset.points.shape=clusters", "stop.seconds=4", "evaluation.goal=0.8"};
+    window().sessions().loadIntoLab(*bundledScenario("playground")->with(easyPoints));
     click("Compare");
     click("My network…");
     type("Round trip", "60");
     type("Ping loss", "2");
     type("Bandwidth", "20");
     type("Workers", "3");
-    type("Step time", "25");
+    type("Step time", "50");
     click("Apply");
     QVERIFY(shows("3 workers, 30 ms, 1 % packet loss, 20 Mbit/s"));
 
@@ -65,7 +67,7 @@ void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()
     const ComparisonPlan& plan = compare().result()->plan;
     QCOMPARE(plan.protocols.size(), std::size_t(4));
     QCOMPARE(plan.firstScenario.network.latencyMs, 30.0);
-    QCOMPARE(plan.firstScenario.workers.stepMs, 25.0);
+    QCOMPARE(plan.firstScenario.workers.stepMs, 50.0);
 
     const QString report = m_files.filePath("for the manager.pdf");
     QTimer::singleShot(0, this, [&report] {
@@ -105,6 +107,7 @@ void TestCompareJourneys::theUsersOwnDataGetARecommendation()
 
     click("Compare");
     QVERIFY(shows("From the Lab: parts"));
+    click("GoSGD");
     click("Update gossip");
     click("All-reduce SGD");
     QVERIFY(askWhatToUse());

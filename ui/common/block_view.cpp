@@ -75,6 +75,13 @@ void fillResultTable(QTableWidget& view, const report::Table& table)
     view.horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
 }
 
+/// Returns the last of the text columns with which \p table begins, so that the spare room parts them from the numbers.
+int columnToStretch(const report::Table& table)
+{
+    const auto firstNumber = std::ranges::find_if(table.columns, &report::Table::Column::isNumber);
+    return std::max(0, int(firstNumber - table.columns.begin()) - 1);
+}
+
 }  // namespace
 
 BlockView::BlockView(Style style, report::Blocks blocks) : m_style(style), m_column(new QVBoxLayout(this))
@@ -157,7 +164,8 @@ void BlockView::add(const report::Paragraph& paragraph)
     const bool scrolls = m_style == Style::page && lines.size() > kMaxLinesOnPage;
     QLabel* label = scrolls ? nextScrollingLabel() : nextWidget<QLabel>();
     setRole(label, paragraphRole(paragraph.kind));
-    label->setFont(paragraph.kind == report::Paragraph::Kind::headline ? uiFont(16, true) : uiFont());
+    const int headlineSize = m_style == Style::page ? 20 : 16;
+    label->setFont(paragraph.kind == report::Paragraph::Kind::headline ? uiFont(headlineSize, true) : uiFont());
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -199,7 +207,7 @@ void BlockView::add(const report::Table& table)
     int visibleRows = view->rowCount();
     if (m_style == Style::page) {
         visibleRows = std::min(visibleRows, kMaxRowsOnPage);
-        view->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
+        view->horizontalHeader()->setSectionResizeMode(columnToStretch(table), QHeaderView::Stretch);
     }
     view->ensurePolished();
     view->setFixedHeight(view->horizontalHeader()->sizeHint().height() + visibleRows * kBlockRowHeight.rounded() + 2);

@@ -175,7 +175,10 @@ QString ComparePage::activityText() const
     const ComparisonProgress& progress = m_session.comparison().progress();
     switch (m_session.comparison().phase()) {
     case ComparisonController::Phase::idle:
-        return m_session.isExporting() ? tr("Saving…") : QString();
+        if (m_session.isExporting()) {
+            return tr("Saving…");
+        }
+        return m_session.isReading() ? tr("Reading the results…") : QString();
     case ComparisonController::Phase::preparing:
         return tr("Reading the data…");
     case ComparisonController::Phase::stopping:
@@ -223,6 +226,8 @@ void ComparePage::showResult(const ComparisonResult& result)
         std::vector<std::string> namedElsewhere = keysSetByComparisons();
         namedElsewhere.insert(namedElsewhere.end(), result.plan.keys.begin(), result.plan.keys.end());
         conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
+    } else if (result.plan.keys.empty()) {
+        conditions << RunTexts::network(common);
     }
     if (!scenario.faults.empty()) {
         conditions << tr("Faults and changes: %1").arg(scenario.faults.size());

@@ -93,6 +93,7 @@ void CompareSession::open(const QString& folder)
         Q_EMIT failed(tr("A comparison is running. Stop it before you open another."));
     } else {
         read(QFileInfo(folder).absoluteFilePath());
+        Q_EMIT changed();
     }
 }
 
@@ -162,6 +163,7 @@ void CompareSession::onRead(const QString& folder, const Result<ComparisonResult
         }
     }
     if (!found) {
+        Q_EMIT changed();
         Q_EMIT failed(engineText(found.error()));
         return;
     }

@@ -34,13 +34,14 @@ public:
     void stop() { m_comparison.stop(); }  ///< The runs that have ended are kept and shown.
     /// Continues the comparison of result(). Does nothing unless canResume().
     void resume();
-    [[nodiscard]] bool canResume() const { return canExport() && !m_result->isComplete && !m_reading.isBusy(); }
+    [[nodiscard]] bool canResume() const { return canExport() && !m_result->isComplete && !isReading(); }
     [[nodiscard]] bool isActive() const { return m_comparison.isActive(); }
     [[nodiscard]] const ComparisonController& comparison() const { return m_comparison; }
 
     /// Returns the comparison as far as it has run, or null if there is none. It is read from the folder in the
     /// background from time to time, so it can lag behind comparison(), even after the end.
     [[nodiscard]] const std::shared_ptr<const ComparisonResult>& result() const { return m_result; }
+    [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] const QString& folder() const { return m_resultFolder; }  ///< The folder of result().
 
     /// Saves result() in the format that the extension of \p path names: the report as .pdf, the chart as .png or .svg,

@@ -111,21 +111,22 @@ void MarkerPainter::drawMarker(const report::Marker& marker)
 
 bool MarkerPainter::isFree(const QRectF& box) const
 {
-    const QRectF padded = box.adjusted(-1.0, 0.0, 1.0, 0.0);
+    const QRectF padded = box.adjusted(-2.5, 0.0, 2.5, 0.0);
     const auto overlaps = [&padded](const QRectF& taken) { return taken.intersects(padded); };
     const auto crosses = [&padded](const QLineF& stroke) { return crossesBox(stroke, padded); };
     return m_bounds.contains(box) && std::ranges::none_of(m_taken, overlaps) &&
            std::ranges::none_of(m_strokes, crosses);
 }
 
-/// Tries both sides of the dot, and then its four corners.
+/// Tries both sides of the dot, then below and above it, and then its four corners.
 std::optional<QRectF> MarkerPainter::freeBoxBeside(const QPointF& center, double width) const
 {
     const double side = width / 2.0 + kMarkerReach + 1.0;
     const double corner = width / 2.0 + 3.0;
     const double rise = kMarkerTextHeight / 2.0 + kMarkerRingRadius + 0.5;
-    for (const QPointF& offset : {QPointF(side, 0.0), QPointF(-side, 0.0), QPointF(-corner, rise),
-                                  QPointF(corner, -rise), QPointF(corner, rise), QPointF(-corner, -rise)}) {
+    for (const QPointF& offset :
+         {QPointF(side, 0.0), QPointF(-side, 0.0), QPointF(0.0, rise), QPointF(0.0, -rise), QPointF(-corner, rise),
+          QPointF(corner, -rise), QPointF(corner, rise), QPointF(-corner, -rise)}) {
         QRectF box(0.0, 0.0, width, kMarkerTextHeight);
         box.moveCenter(center + offset);
         if (isFree(box)) {

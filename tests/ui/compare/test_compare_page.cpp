@@ -230,6 +230,8 @@ void TestComparePage::runsGoOnIfTheyHaveFaults()
 void TestComparePage::aSelectedPointIsTriedInTheLab()
 {
     Rig rig;
+    rig.lab.load(*bundledScenario("playground")
+                      ->with({"dataset.points.shape=clusters", "stop.seconds=4", "evaluation.goal=0.8"}));
     const QSignalSpy switches(rig.page.get(), &ComparePage::labRequested);
     const QSignalSpy loads(rig.page.get(), &ComparePage::experimentRequested);
     user::click(*rig.page, "What should we use?");
