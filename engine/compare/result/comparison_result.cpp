@@ -401,8 +401,11 @@ VariantResult measureVariant(const ComparisonResult& comparison, const Trial& fi
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
     measureTarget(plan, rows, result, evidence);
     addVariantWarnings(rows, result);
-    const bool hasAllScores = !valuesBySeed(rows, &TrialResult::score).empty();
-    if (hasAllScores) {
+    const SeedValues scores = valuesBySeed(rows, &TrialResult::score);
+    if (plan.searches && !comparison.isComplete) {
+        // The window asks again after every run, and reading the predictions each time would slow the search down.
+        result.score = meanOverSeeds(scores, 1.0);
+    } else if (!scores.empty()) {
         const Result<void> read = readScores(plan, rows, folder, evidence);
         if (read) {
             result.score = compare::estimateOverSeeds(evidence.scores, evidence.testLabels);
@@ -583,12 +586,13 @@ void decide(ComparisonResult& result, const std::vector<VariantEvidence>& eviden
         result.recommended = advice.variant;
         result.verdict = advice.headline;
         result.explanation = advice.explanation;
-    } else {
-        result.explanation = compare::bandwidthAdvice(result);
     }
     const LocalizedText condition = verdictCondition(result);
     if (!condition.text.empty()) {
         result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, result.verdict}};
+    }
+    if (!result.plan.searches) {
+        compare::adviseOnBandwidth(result);
     }
 }
 
@@ -683,7 +687,7 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     if (!result.isComplete) {
         result.verdict = undecidedVerdict(outcome);
     } else if (result.plan.hasLargerModel) {
-        result.verdict = compare::paceVerdict(result);
+        compare::addPaceVerdict(result);
     } else {
         decide(result, evidence, pointEvidence);
     }
