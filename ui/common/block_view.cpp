@@ -23,7 +23,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kBlockRowHeight(21);
-constexpr int kMaxRowsOnPage = 9;  // A comparison of three by three values fits without scrolling.
+constexpr int kMaxRowsOnPage = 6;  // More would leave the chart too little room on a small screen.
 constexpr int kMaxLinesOnPage = 4;
 
 /// Returns the role by which the style sheet selects a paragraph.

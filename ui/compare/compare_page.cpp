@@ -221,13 +221,13 @@ void ComparePage::showResult(const ComparisonResult& result)
         conditions << protocolText(scenario.protocol.id);
     }
     const Scenario& common = result.plan.scenario.scenario();
-    if (common.name == experiment.name) {
+    if (result.plan.searches) {  // It replaces the Lab's rates, so naming those would mislead.
+        conditions << RunTexts::network(common);
+    } else if (common.name == experiment.name) {
         // The varied keys appear in the names of the variants.
         std::vector<std::string> namedElsewhere = keysSetByComparisons();
         namedElsewhere.insert(namedElsewhere.end(), result.plan.keys.begin(), result.plan.keys.end());
         conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
-    } else if (result.plan.keys.empty()) {
-        conditions << RunTexts::network(common);
     }
     if (!scenario.faults.empty()) {
         conditions << tr("Faults and changes: %1").arg(scenario.faults.size());

@@ -343,7 +343,7 @@ void PlotView::moveCurrentItem(const QPointF& direction)
             least = cost;
         }
     }
-    m_hoveredItem = -1;
+    hover(-1, -1);
     setCurrentItem(next);
 }
 

@@ -92,7 +92,7 @@ QString RunTexts::network(const Scenario& scenario)
         parts << droppedMessages(links.loss);
     }
     if (links.bandwidthMbps > 0.0) {
-        parts << bandwidth(links.bandwidthMbps);
+        parts << bandwidth(links.bandwidthMbps).replace(u' ', QChar::Nbsp);  // The line often breaks here.
     }
     return parts.join(tr(", ", "between the differences of a run"));
 }
