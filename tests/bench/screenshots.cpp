@@ -82,7 +82,7 @@ void captureLab(MainWindow& window)
 
 void captureComparison(MainWindow& window)
 {
-    const Settings network = {"network.latency_ms=30", "network.packet_loss=0.01"};
+    const gossip::Settings network = {"network.latency_ms=30", "network.packet_loss=0.01"};
     window.sessions().loadIntoLab(*bundledScenario("playground")->with(network));
     window.setPage(MainWindow::Page::compare);
     user::click(window, ComparePage::tr("Start"));
