@@ -11,13 +11,13 @@
 
 #include <functional>
 #include <memory>
-#include <vector>
+#include <optional>
 
 namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Plans, starts, polls and stops a comparison for the GUI.
+/// Plans, starts, polls, stops and resumes a comparison for the GUI.
 ///
 /// Threading: lives on the GUI thread. Planning and loading run on a background thread.
 /// Ownership: the destructor stops the comparison, which can be continued later, and joins all threads.
@@ -33,15 +33,17 @@ public:
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
-    /// Returns the results of the runs that have ended.
-    [[nodiscard]] const std::vector<TrialResult>& rows() const { return m_rows; }
     [[nodiscard]] const ComparisonProgress& progress() const { return m_progress; }
+    /// Returns the plan and the runs that have ended, or nullopt unless the runs are being executed.
+    [[nodiscard]] std::optional<ComparisonOutcome> outcomeSoFar() const;
     [[nodiscard]] const QString& folder() const { return m_folder; }
 
     /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.
     using Planner = std::function<Result<ComparisonPlan>(const std::function<bool(double)>& progress)>;
     /// Makes a plan and starts it in a new folder under runsFolder(). Does nothing while isActive().
     void planAndStart(const Planner& planner);
+    /// Continues the comparison in \p folder. Does nothing while isActive().
+    void resume(const QString& folder);
 
 public Q_SLOTS:
     void stop();
@@ -54,7 +56,7 @@ Q_SIGNALS:
 
 private:
     void prepare(const BackgroundJob::CancelableWork& work);
-    void onPlanned(const Result<ComparisonPlan>& plan);
+    void onPlanned(const Result<ComparisonPlan>& plan, const QString& resumedFolder);
     void onStarted(Result<std::unique_ptr<Comparison>> started);
     void failPreparation(const Error& problem);
     void poll();
@@ -63,7 +65,6 @@ private:
 
     DatasetLoader& m_loader;
     Phase m_phase = Phase::idle;
-    std::vector<TrialResult> m_rows;
     ComparisonProgress m_progress;
     QString m_folder;
     FolderReservation m_reservation;
