@@ -150,10 +150,6 @@
         <translation>p = %1</translation>
     </message>
     <message>
-        <source>loss %1</source>
-        <translation>欠落%1</translation>
-    </message>
-    <message>
         <source>%1 disconnected</source>
         <translation>%1を切断</translation>
     </message>
@@ -253,6 +249,18 @@
     <message>
         <source>%1: stopped before %2.</source>
         <translation>%1：%2に到達する前に中止しました。</translation>
+    </message>
+    <message>
+        <source>%1 packet loss</source>
+        <translation>パケット損失%1</translation>
+    </message>
+    <message>
+        <source>%1 dropped messages</source>
+        <translation>メッセージの破棄%1</translation>
+    </message>
+    <message>
+        <source>1 worker</source>
+        <translation>PC 1台</translation>
     </message>
 </context>
 <context>
@@ -452,10 +460,6 @@
     <message>
         <source>Jitter</source>
         <translation>ジッター</translation>
-    </message>
-    <message>
-        <source>Message loss</source>
-        <translation>メッセージ欠落率</translation>
     </message>
     <message>
         <source>Warm-up</source>
@@ -2406,10 +2410,6 @@
         <translation>時間：</translation>
     </message>
     <message>
-        <source>The training was really computed, but the durations of steps and transfers are simulated. Use them to compare protocols, not to predict the time on your PCs.</source>
-        <translation>学習は実際に行っていますが、時間は仮定に基づく試算です。方式の比較を目的としており、実機での所要時間を保証するものではありません。</translation>
-    </message>
-    <message>
         <source>Test set size.</source>
         <translation>テストデータ数：</translation>
     </message>
@@ -2440,14 +2440,6 @@
     <message>
         <source>No worker or link failed here. To test fault tolerance, run a scenario with faults.</source>
         <translation>PCや回線の障害は発生させていません。障害時の動作は、障害を設定したシナリオで確認してください。</translation>
-    </message>
-    <message>
-        <source>Message loss.</source>
-        <translation>メッセージの欠落：</translation>
-    </message>
-    <message>
-        <source>Every message is lost with the same probability, whatever its size. On real links, large messages are affected more.</source>
-        <translation>メッセージはサイズにかかわらず同じ確率で欠落すると仮定しています。実際の回線では、大きいメッセージほど影響を受けます。</translation>
     </message>
     <message>
         <source>Study report: %1</source>
@@ -2720,10 +2712,6 @@
     <message>
         <source>%1: worker %2 is in two groups; each worker can be in only one</source>
         <translation>%1：PC %2が2つのグループに含まれています。どちらか一方にしてください</translation>
-    </message>
-    <message>
-        <source>%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss</source>
-        <translation>%1：障害%2にはlatency_ms、jitter_ms、bandwidth_mbps、lossのいずれかが必要です</translation>
     </message>
     <message>
         <source>%1: %2 is not a worker index; use a number starting from 0, or &quot;others&quot;</source>
@@ -3290,16 +3278,8 @@
         <translation>どのPCからどのPCへ送信できるかを決める接続形態です。</translation>
     </message>
     <message>
-        <source>Minimum one-way delay of each message.</source>
-        <translation>メッセージが相手に届くまでの最小の時間（片道）です。</translation>
-    </message>
-    <message>
         <source>Random extra delay of each message. It is half-normal, with a mean of 0.8 and a standard deviation of 0.6 times this value.</source>
         <translation>メッセージごとに加わるランダムな遅延です。半正規分布に従い、平均はこの値の0.8倍、標準偏差は0.6倍です。</translation>
-    </message>
-    <message>
-        <source>Fraction of messages that are lost in transit.</source>
-        <translation>送信したメッセージのうち、相手に届かないものの割合です。</translation>
     </message>
     <message>
         <source>Server processing time</source>
@@ -4394,14 +4374,6 @@
         <translation>比較する方式を選んでください。</translation>
     </message>
     <message>
-        <source>Equal traffic</source>
-        <translation>通信量をそろえる</translation>
-    </message>
-    <message>
-        <source>Choose two different settings.</source>
-        <translation>異なる2つの設定を選んでください。</translation>
-    </message>
-    <message>
         <source>%1: only accuracies can be predicted as a number; add limits between the answers, such as [0.1, 0.5]</source>
         <translation>%1：数値で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
@@ -5183,7 +5155,7 @@
     </message>
     <message>
         <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0</source>
-        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ欠落率、サーバーの処理時間を0にしてください</translation>
+        <translation>network：複数台のPCでの実行には実際の回線を使用します。遅延、ジッター、帯域幅、メッセージ損失、サーバーの処理時間を0にしてください</translation>
     </message>
     <message>
         <source>Averaging algorithm</source>
@@ -7086,10 +7058,6 @@
         <translation>このしきい値での見逃しは、不良品%2件中%1件です。信頼区間、効果、結論には、より安定した見逃し率を使います。これは過検出率の0.5～1.5倍の範囲での平均で、%3です。</translation>
     </message>
     <message>
-        <source>Mean time to each accuracy (thin lines: single runs)</source>
-        <translation>各正解率に達するまでの平均時間（細線は各試行）</translation>
-    </message>
-    <message>
         <source>ends at %1</source>
         <translation>未到達（最終%1）</translation>
     </message>
@@ -7122,32 +7090,12 @@
         <translation>All-reduce</translation>
     </message>
     <message>
-        <source>At %1 message loss, update gossip loses to %2.</source>
-        <translation>欠落率%1なら、更新ゴシップより%2が先着します。</translation>
-    </message>
-    <message>
-        <source>At %1 message loss, update gossip beats %2 and %3.</source>
-        <translation>欠落率%1なら、更新ゴシップが%2や%3より先に到達します。</translation>
-    </message>
-    <message>
-        <source>At %1 message loss, update gossip beats %2 but not %3.</source>
-        <translation>欠落率%1なら、更新ゴシップは%2より速く、%3と同程度です。</translation>
-    </message>
-    <message>
-        <source>At %1 message loss, update gossip does not beat %2 or %3.</source>
-        <translation>欠落率%1なら、更新ゴシップは%2や%3より速いとは言えません。</translation>
-    </message>
-    <message>
         <source>won %2, lost %3 and tied %4 against %1</source>
         <translation>%1に%2勝%3敗%4引き分け</translation>
     </message>
     <message>
         <source>Update gossip %1, and %2.</source>
         <translation>更新ゴシップは%1、%2。</translation>
-    </message>
-    <message>
-        <source>Simulated with %1 ms of latency and %2 loss, each protocol tuned. Update gossip sends to all peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time.</source>
-        <translation>遅延%1 ms、欠落率%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。従来のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
     </message>
     <message>
         <source>Which variant comes closest to the true mean?</source>
@@ -7160,10 +7108,6 @@
     <message>
         <source>Means over the seeds. A run ends when two tests in a row meet the target.</source>
         <translation>値は全試行の平均です。2回続けて目標に達した実行は、そこで終了します。</translation>
-    </message>
-    <message>
-        <source>All-reduce waits for the others at every step, so lost messages slow it most. Local SGD waits only now and then.</source>
-        <translation>毎回全員を待つAll-reduceは、通信が欠落すると最も大きく遅れます。Local SGDは、ときどき待つだけです。</translation>
     </message>
     <message>
         <source>All-reduce still waits at every step, but needs fewer steps. Its small lead over update gossip may be chance.</source>
@@ -7240,10 +7184,6 @@
     <message>
         <source>bandwidth %1 Mbit/s</source>
         <translation>帯域幅%1 Mbit/s</translation>
-    </message>
-    <message>
-        <source>message loss %1</source>
-        <translation>メッセージ欠落率%1</translation>
     </message>
     <message>
         <source>all</source>
@@ -7501,6 +7441,318 @@
         <source>%1: defect types new to the site</source>
         <translation>%1：その拠点で未経験の不良の種類</translation>
     </message>
+    <message>
+        <source>Enter how many milliseconds one training step of that model takes.</source>
+        <translation>そのモデルの学習1ステップにかかる時間を、ミリ秒で入力してください。</translation>
+    </message>
+    <message>
+        <source>Round trip</source>
+        <translation>往復時間</translation>
+    </message>
+    <message>
+        <source>The average time that ping prints.</source>
+        <translation>pingが表示する平均の時間です。</translation>
+    </message>
+    <message>
+        <source>Ping loss</source>
+        <translation>pingの損失率</translation>
+    </message>
+    <message>
+        <source>The packet loss that ping prints. Send a few hundred pings.</source>
+        <translation>pingが表示するパケット損失です。数百回送って測定してください。</translation>
+    </message>
+    <message>
+        <source>The PCs that train, usually one at each site.</source>
+        <translation>学習するPCの台数です。通常は各拠点に1台です。</translation>
+    </message>
+    <message>
+        <source>The assumed time of one training step. Keep it if you do not know.</source>
+        <translation>学習1ステップの想定時間です。不明な場合はそのままにしてください。</translation>
+    </message>
+    <message>
+        <source>%1 holds a comparison of version 3.0, which simulated the network differently. It can be viewed and exported, but not continued; start it again in another folder.</source>
+        <translation>%1には、ネットワークのシミュレーション方法が異なるバージョン3.0の比較があります。表示と出力はできますが、再開はできません。別のフォルダーで最初から実行してください。</translation>
+    </message>
+    <message>
+        <source>With network.model_mb, nothing can be tuned or matched in traffic, because accuracy does not carry over to another model. Vary the exchange rate instead.</source>
+        <translation>正解率は別のモデルには当てはまらないため、network.model_mbを指定すると、設定の調整や通信量をそろえた比較はできません。代わりに通信頻度を変えて比較してください。</translation>
+    </message>
+    <message>
+        <source>A comparison with network.model_mb needs the simulated clock, and that model&apos;s step time as a number in workers.step_ms.</source>
+        <translation>network.model_mbを指定した比較では、シミュレーション時間を使い、そのモデルのステップ時間をworkers.step_msに数値で指定してください。</translation>
+    </message>
+    <message>
+        <source>Centralized training sends no model, so leave it out of a comparison with network.model_mb.</source>
+        <translation>「1か所に集約して学習」はモデルを送信しないため、network.model_mbを指定した比較からは外してください。</translation>
+    </message>
+    <message>
+        <source>network.model_mb: 0 needs a model that fits the data; give its size instead</source>
+        <translation>network.model_mb：0を指定するには、データに合ったモデルが必要です。代わりにサイズを指定してください</translation>
+    </message>
+    <message>
+        <source>A comparison with network.model_mb trains no model.</source>
+        <translation>network.model_mbを指定した比較では、モデルの学習は行いません。</translation>
+    </message>
+    <message>
+        <source>Nothing is decided yet: %1 of about %2 runs have finished.</source>
+        <translation>結論はまだ出ていません。約%2回中%1回の実行が終了しました。</translation>
+    </message>
+    <message>
+        <source>%1 of the time with %2</source>
+        <translation>%2で%1</translation>
+    </message>
+    <message>
+        <source>%1 of the time with %2 (needs %3)</source>
+        <translation>%2で%1（必要な帯域幅%3）</translation>
+    </message>
+    <message>
+        <source>At this latency and packet loss, one TCP connection carries at most about %1, however fast its link is.</source>
+        <translation>この遅延とパケット損失では、回線がどれほど速くても、TCP接続1本あたりの速度は最大で約%1です。</translation>
+    </message>
+    <message>
+        <source>%1: the numbers are rough, because a worker completed only %2 exchanges in a run. Set stop.seconds for longer runs.</source>
+        <translation>%1：1回の実行で完了した通信がワーカーあたり%2回のみのため、数値は概算です。長く実行するにはstop.secondsを指定してください。</translation>
+    </message>
+    <message>
+        <source>No run has a result.</source>
+        <translation>結果のある実行がありません。</translation>
+    </message>
+    <message>
+        <source>Workers wait %1.</source>
+        <translation>ワーカーの待ち時間の割合は、%1です。</translation>
+    </message>
+    <message>
+        <source>Workers wait %1 and %2.</source>
+        <translation>ワーカーの待ち時間の割合は、%1、%2です。</translation>
+    </message>
+    <message>
+        <source>Use %1, but allow more time: it reaches %2 in only %3 of %4 runs.</source>
+        <translation>「%1」を推奨しますが、時間を延ばしてください。%2に到達したのは%4回中%3回だけです。</translation>
+    </message>
+    <message>
+        <source>Use %1: it reaches %2 in %3, and sends %4.</source>
+        <translation>「%1」を推奨します。%3で%2に到達し、通信量は%4です。</translation>
+    </message>
+    <message>
+        <source>Use %1: its %2 is %3, and it sends %4.</source>
+        <translation>「%1」を推奨します。%2は%3で、通信量は%4です。</translation>
+    </message>
+    <message>
+        <source>Nothing keeps %1. %2</source>
+        <translation>%1を維持できる設定はありません。%2</translation>
+    </message>
+    <message>
+        <source>Nothing reaches %1. %2</source>
+        <translation>%1に到達する設定はありません。%2</translation>
+    </message>
+    <message>
+        <source>It ties with %1 in %2 runs, and sends less.</source>
+        <translation>%2回の試行では「%1」と優劣がつきませんが、通信量はより少なく済みます。</translation>
+    </message>
+    <message>
+        <source>Its lead over %1 is too close to call in %2 runs.</source>
+        <translation>「%1」との差は小さく、%2回の試行では優劣がつきません。</translation>
+    </message>
+    <message>
+        <source>With %1, %2 is a compromise. At %3 it sends %4 times as much, and takes %5 less time.</source>
+        <translation>「%1」は%2で時間と通信量のバランスが取れます。%3にすると通信量は%4倍になり、時間は%5短くなります。</translation>
+    </message>
+    <message>
+        <source>With %1, %2 is enough. At %3 it sends %4 times as much, and is not clearly faster.</source>
+        <translation>「%1」は%2で十分です。%3にすると通信量は%4倍になりますが、明らかに速くはなりません。</translation>
+    </message>
+    <message>
+        <source>Bandwidth that is enough: %1.</source>
+        <translation>十分な帯域幅：%1</translation>
+    </message>
+    <message>
+        <source>That is the lowest of those tried that costs at most %1 more time.</source>
+        <translation>試した値のうち、時間の増加が%1以内に収まる最小の値です。</translation>
+    </message>
+    <message>
+        <source>density %1</source>
+        <translation>密度%1</translation>
+    </message>
+    <message>
+        <source>learning rate %1</source>
+        <translation>学習率%1</translation>
+    </message>
+    <message>
+        <source>%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps, packet_loss and loss</source>
+        <translation>%1：障害%2には、latency_ms、jitter_ms、bandwidth_mbps、packet_loss、lossのいずれかが必要です</translation>
+    </message>
+    <message>
+        <source>Mean time to each accuracy (band: 95 % confidence interval)</source>
+        <translation>各正解率に達するまでの平均時間（帯は95%信頼区間）</translation>
+    </message>
+    <message>
+        <source>Mean time to each accuracy</source>
+        <translation>各正解率に達するまでの平均時間</translation>
+    </message>
+    <message>
+        <source>Tuned setting</source>
+        <translation>調整後の設定</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, update gossip loses to %2.</source>
+        <translation>パケット損失%1なら、更新ゴシップより%2が先着します。</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, update gossip beats %2 and %3.</source>
+        <translation>パケット損失%1なら、更新ゴシップが%2や%3より先に到達します。</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, update gossip beats %2 but not %3.</source>
+        <translation>パケット損失%1なら、更新ゴシップは%2より速く、%3と同程度です。</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, update gossip does not beat %2 or %3.</source>
+        <translation>パケット損失%1なら、更新ゴシップは%2や%3より速いとは言えません。</translation>
+    </message>
+    <message>
+        <source>All-reduce waits for the others at every step, so lost packets slow it most. Local SGD waits only now and then.</source>
+        <translation>毎回全員を待つAll-reduceは、パケットが失われると最も大きく遅れます。Local SGDは、ときどき待つだけです。</translation>
+    </message>
+    <message>
+        <source>Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. Update gossip sends to all peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time.</source>
+        <translation>遅延%1 ms、パケット損失%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。従来のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
+    </message>
+    <message>
+        <source>Steps per exchange</source>
+        <translation>通信1回あたりのステップ数</translation>
+    </message>
+    <message>
+        <source>Steps/s</source>
+        <translation>ステップ/秒</translation>
+    </message>
+    <message>
+        <source>Traffic per hour</source>
+        <translation>1時間あたりの通信量</translation>
+    </message>
+    <message>
+        <source>Bandwidth needed</source>
+        <translation>必要な帯域幅</translation>
+    </message>
+    <message>
+        <source>Assumed: %1. Steps are per worker, and traffic is that of all. Workers that do not wait for a full link exchange less often instead. The bandwidth needed just carries the chosen exchange rate; workers that wait for each exchange are then still idle half of the time. Nothing was trained, because accuracy does not carry over to another model.</source>
+        <translation>前提：%1。ステップ数はワーカー1台あたり、通信量は全体の値です。回線の空きを待たない方式では、代わりに通信の回数が減ります。必要な帯域幅は、設定した通信頻度をちょうどまかなえる値です。通信のたびに待つ方式では、この帯域幅でも時間の半分が待ち時間になります。正解率は別のモデルには当てはまらないため、学習は行っていません。</translation>
+    </message>
+    <message>
+        <source>What should we use?</source>
+        <translation>どの方式を使うべきか</translation>
+    </message>
+    <message>
+        <source>How long would the workers wait, and what bandwidth do they need?</source>
+        <translation>ワーカーはどれだけ待つことになり、どれだけの帯域幅が必要でしょうか。</translation>
+    </message>
+    <message>
+        <source>packet loss %1</source>
+        <translation>パケット損失%1</translation>
+    </message>
+    <message>
+        <source>dropped messages %1</source>
+        <translation>メッセージの破棄%1</translation>
+    </message>
+    <message>
+        <source>With a model of %1, a worker takes %2 steps per second.</source>
+        <translation>%1のモデルでは、各ワーカーは毎秒%2ステップ進みます。</translation>
+    </message>
+    <message>
+        <source>%1 (reached in %2 of %3 runs)</source>
+        <translation>%1（%3回中%2回到達）</translation>
+    </message>
+    <message>
+        <source>Simulated. Means over seeds that the tuning did not see: %1.</source>
+        <translation>シミュレーションの結果です。調整に使っていないシードによる%1回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>Means over seeds that the tuning did not see: %1.</source>
+        <translation>調整に使っていないシードによる%1回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>%1 Runs end when they reach the target on the test data.</source>
+        <translation>%1各実行は、テストデータで目標に到達した時点で終了します。</translation>
+    </message>
+    <message>
+        <source>Traffic to %1</source>
+        <translation>%1到達の通信量</translation>
+    </message>
+    <message>
+        <source>Rings mark the recommended settings, and bars the 95 % confidence intervals</source>
+        <translation>丸囲みは推奨の設定、縦線は95%信頼区間</translation>
+    </message>
+    <message>
+        <source>Recommended setting</source>
+        <translation>推奨の設定</translation>
+    </message>
+    <message>
+        <source>What this assumes</source>
+        <translation>前提条件</translation>
+    </message>
+    <message>
+        <source>Packet loss each way</source>
+        <translation>パケット損失（片道）</translation>
+    </message>
+    <message>
+        <source>No model of this size was run. The times follow from the assumed step time and network.</source>
+        <translation>このサイズのモデルを実際に動かした結果ではありません。時間は、仮定したステップ時間と回線に基づく試算です。</translation>
+    </message>
+    <message>
+        <source>The training was really computed, but the durations of steps and transfers are simulated. They hold only for PCs and links like those that were assumed.</source>
+        <translation>学習は実際に計算していますが、ステップと通信の時間は仮定に基づく試算です。想定と同様のPCと回線にだけ当てはまります。</translation>
+    </message>
+    <message>
+        <source>Packet loss.</source>
+        <translation>パケット損失：</translation>
+    </message>
+    <message>
+        <source>The links are modeled as TCP with CUBIC, the default of Linux and Windows, and lose single packets at random. With BBR or bursts of loss, times differ.</source>
+        <translation>回線は、LinuxとWindowsの標準であるTCP（CUBIC）として試算し、パケットは1個ずつランダムに失われるものとしています。BBRを使う場合や損失が連続する場合は、時間が異なります。</translation>
+    </message>
+    <message>
+        <source>Time and traffic are those of a model of %1. Accuracy and the time to reach it belong to the model that was trained, and do not carry over.</source>
+        <translation>時間と通信量は、%1のモデルを想定した値です。正解率とその到達時間は実際に学習したモデルのもので、想定したモデルには当てはまりません。</translation>
+    </message>
+    <message>
+        <source>Delay in one direction, which is half of the round trip that ping prints.</source>
+        <translation>片方向の遅延です。pingが表示する往復時間の半分に当たります。</translation>
+    </message>
+    <message>
+        <source>Packet loss</source>
+        <translation>パケット損失</translation>
+    </message>
+    <message>
+        <source>Fraction of packets that are lost in one direction, which is about half of the loss that ping prints. TCP sends them again and slows down, so messages arrive late.</source>
+        <translation>片方向で失われるパケットの割合です。pingが表示する損失の約半分に当たります。TCPが再送して速度を落とすため、メッセージの到着が遅れます。</translation>
+    </message>
+    <message>
+        <source>Dropped messages</source>
+        <translation>メッセージの破棄</translation>
+    </message>
+    <message>
+        <source>Fraction of whole messages that are dropped. TCP drops none; this shows how a protocol copes without it.</source>
+        <translation>丸ごと破棄されるメッセージの割合です。TCPでは破棄は起こりません。TCPがない場合のプロトコルの挙動を調べられます。</translation>
+    </message>
+    <message>
+        <source>Model size</source>
+        <translation>モデルサイズ</translation>
+    </message>
+    <message>
+        <source>Charges every message as if the model had this size, at 4 bytes per parameter. The model that is trained stays the same. 0 uses its real size.</source>
+        <translation>モデルがこのサイズ（1パラメータ4バイト）であるものとして通信を計算します。学習するモデルは変わりません。0は実際のサイズです。</translation>
+    </message>
+    <message>
+        <source>as trained</source>
+        <translation>実際のサイズ</translation>
+    </message>
+    <message>
+        <source>network.model_mb is not available on several PCs, because they send the model that they train. Set it to 0, or run on one PC.</source>
+        <translation>複数のPCでは学習するモデルをそのまま送るため、network.model_mbは使えません。0にするか、1台のPCで実行してください。</translation>
+    </message>
+    <message>
+        <source>network.model_mb: a study reports on the model that it trains. Set it to 0, or use a comparison.</source>
+        <translation>network.model_mb：導入評価の結果は、実際に学習したモデルについてのものです。0にするか、比較を使ってください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7676,22 +7928,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
 <context>
     <name>gossip::ui::CompareControls</name>
     <message>
-        <source>Protocol</source>
-        <translation>プロトコル</translation>
-    </message>
-    <message>
-        <source>One setting</source>
-        <translation>1つの設定</translation>
-    </message>
-    <message>
-        <source>Two settings</source>
-        <translation>2つの設定</translation>
-    </message>
-    <message>
-        <source>What to vary</source>
-        <translation>変える項目</translation>
-    </message>
-    <message>
         <source>Setting</source>
         <translation>設定</translation>
     </message>
@@ -7700,52 +7936,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>値</translation>
     </message>
     <message>
-        <source>Second setting</source>
-        <translation>2つ目の設定</translation>
-    </message>
-    <message>
-        <source>Values of the second setting</source>
-        <translation>2つ目の設定の値</translation>
-    </message>
-    <message>
-        <source>Each variant runs once per seed. A winner needs at least three seeds.</source>
-        <translation>各条件を、シードを変えてこの回数だけ実行します。優劣の判定には3回以上必要です。</translation>
-    </message>
-    <message>
-        <source>Number of seeds</source>
-        <translation>試行回数</translation>
-    </message>
-    <message>
-        <source>Equal traffic</source>
-        <translation>通信量をそろえる</translation>
-    </message>
-    <message>
-        <source>Traffic per run</source>
-        <translation>1回の実行の通信量</translation>
-    </message>
-    <message>
-        <source>Sets how often each protocol exchanges models, so that a run sends these amounts.</source>
-        <translation>1回の実行の通信量がこの値になるように、各方式のモデル交換の頻度を調整します。</translation>
-    </message>
-    <message>
         <source>The values to try, separated by commas.</source>
         <translation>試す値を、カンマで区切って入力します。</translation>
     </message>
     <message>
-        <source>More (%1 selected)</source>
-        <translation>その他（%1件選択中）</translation>
-    </message>
-    <message>
         <source>More</source>
         <translation>その他</translation>
-    </message>
-    <message>
-        <source>Protocol and latency</source>
-        <translation>プロトコルと遅延</translation>
-    </message>
-    <message>
-        <source>Protocol and message loss</source>
-        <translation>プロトコルと欠落率</translation>
     </message>
     <message>
         <source>Add files…</source>
@@ -7764,24 +7960,56 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ほかのルール</translation>
     </message>
     <message>
-        <source>Other rules (%1 selected)</source>
-        <translation>ほかのルール（%1件選択中）</translation>
+        <source>Comparisons repeat the Lab&apos;s selected run with its faults and slider changes, or use the settings that you have changed since. They run in simulated time.</source>
+        <translation>比較では、ラボで選択中の実行を、障害やスライダーの変更も含めて再現します。その後に設定を変更した場合は、新しい設定を使います。時間はシミュレーションです。</translation>
     </message>
     <message>
-        <source>Adds earlier versions of your rule, or rules from files. Of a scenario file, only the rule is taken.</source>
-        <translation>自作ルールの以前の版や、ファイルのルールを追加します。シナリオファイルからはルールだけを読み込みます。</translation>
+        <source>Question</source>
+        <translation>知りたいこと</translation>
     </message>
     <message>
-        <source>A rule decides for itself how much it sends.</source>
-        <translation>ルールの通信量はルール次第のため、そろえられません。</translation>
+        <source>Was it luck?</source>
+        <translation>偶然ではないか</translation>
     </message>
     <message>
-        <source>Tune each variant first</source>
-        <translation>条件ごとに調整してから比較</translation>
+        <source>What should we use?</source>
+        <translation>どの方式を使うべきか</translation>
     </message>
     <message>
-        <source>Searches for each variant&apos;s best learning rate and exchange rate with the first seed. This takes longer.</source>
-        <translation>最初のシードで、条件ごとに最適な学習率と交換頻度を探索します。そのぶん時間がかかります。</translation>
+        <source>What if … changes?</source>
+        <translation>条件が変わるとどうなるか</translation>
+    </message>
+    <message>
+        <source>Add a protocol or rule…</source>
+        <translation>プロトコルやルールを追加…</translation>
+    </message>
+    <message>
+        <source>Protocols</source>
+        <translation>プロトコル</translation>
+    </message>
+    <message>
+        <source>Step time of that model</source>
+        <translation>そのモデルのステップ時間</translation>
+    </message>
+    <message>
+        <source>such as 500</source>
+        <translation>例：500</translation>
+    </message>
+    <message>
+        <source>How long one training step of the larger model takes on your PCs.</source>
+        <translation>自社のPCで、大きなモデルの学習1ステップにかかる時間です。</translation>
+    </message>
+    <message>
+        <source>From the Lab: %1</source>
+        <translation>ラボの設定：%1</translation>
+    </message>
+    <message>
+        <source>Faults and changes: %1</source>
+        <translation>障害と設定変更：%1件</translation>
+    </message>
+    <message>
+        <source>%1 against %2</source>
+        <translation>%1と%2の競争</translation>
     </message>
 </context>
 <context>
@@ -7855,10 +8083,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>残り約%1分</translation>
     </message>
     <message>
-        <source>From the Lab: %1, %2</source>
-        <translation>ラボの設定：%1、%2</translation>
-    </message>
-    <message>
         <source>Simulated time</source>
         <translation>シミュレーション時間</translation>
     </message>
@@ -7871,20 +8095,36 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>試行%1回</translation>
     </message>
     <message>
-        <source>One race can be luck. Repeat it, or choose on the left what else to compare.</source>
-        <translation>1回の競争は偶然に左右されます。繰り返して確かめるか、左側で比較する内容を選んでください。</translation>
-    </message>
-    <message>
-        <source>Repeat this race with %1 seeds</source>
-        <translation>この競争を%1回試行</translation>
-    </message>
-    <message>
-        <source>Comparisons repeat the Lab&apos;s selected run with its faults and slider changes, or use the settings that you have changed since. They run in simulated time.</source>
-        <translation>比較では、ラボで選択中の実行を、障害やスライダーの変更も含めて再現します。その後に設定を変更した場合は、新しい設定を使います。時間はシミュレーションです。</translation>
-    </message>
-    <message>
         <source>Faults and changes: %1</source>
         <translation>障害と設定変更：%1件</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>再開</translation>
+    </message>
+    <message>
+        <source>Try in the Lab</source>
+        <translation>ラボで試す</translation>
+    </message>
+    <message>
+        <source>Gives the Lab the recommended setting, or the point that you have selected in the chart.</source>
+        <translation>推奨の設定、またはグラフで選んだ点の設定をラボに反映します。</translation>
+    </message>
+    <message>
+        <source>Reading the results…</source>
+        <translation>結果を読み込んでいます…</translation>
+    </message>
+    <message>
+        <source>One race can be luck. Start repeats it with %1 seeds.</source>
+        <translation>1回の競争は偶然に左右されます。「開始」を押すと、%1回試行します。</translation>
+    </message>
+    <message>
+        <source>Enter your links under “My network…”. Start then finds the best setting of each protocol, and recommends one.</source>
+        <translation>「自社の回線…」に回線を入力して「開始」を押すと、各プロトコルの最適な設定を探し、1つを推奨します。</translation>
+    </message>
+    <message>
+        <source>Choose a setting and its values. Start runs each protocol with each value.</source>
+        <translation>設定とその値を選んでください。「開始」を押すと、各プロトコルをそれぞれの値で実行します。</translation>
     </message>
 </context>
 <context>
@@ -8148,11 +8388,11 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Without loss</source>
-        <translation>欠落なしの回線へ</translation>
+        <translation>損失なしの回線へ</translation>
     </message>
     <message>
         <source>With loss</source>
-        <translation>欠落ありの回線へ</translation>
+        <translation>損失ありの回線へ</translation>
     </message>
     <message>
         <source>All are back, and catch up on what the others have learned.</source>
@@ -8444,12 +8684,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>障害を追加</translation>
     </message>
     <message>
-        <source>Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault without a duration does not end. Network values are latency_ms, jitter_ms, bandwidth_mbps and loss (0 to 1).</source>
-        <translation>ワーカーは0から始まる番号で「0-3, 5」のように指定します。ネットワーク分断ではグループをセミコロンで区切ります。継続時間のない障害は終了しません。ネットワークの値はlatency_ms、jitter_ms、bandwidth_mbps、loss（0～1）です。</translation>
-    </message>
-    <message>
         <source>Kind of fault %1</source>
         <translation>障害%1の種類</translation>
+    </message>
+    <message>
+        <source>Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault without a duration does not end. Network values are latency_ms, jitter_ms, bandwidth_mbps, packet_loss (0 to 1) and, for dropped messages, loss (0 to 1).</source>
+        <translation>ワーカーは0から始まる番号で「0-3, 5」のように指定します。ネットワーク分断ではグループをセミコロンで区切ります。継続時間のない障害は終了しません。ネットワークの値はlatency_ms、jitter_ms、bandwidth_mbps、packet_loss（0～1）と、メッセージの破棄を表すloss（0～1）です。</translation>
     </message>
 </context>
 <context>
@@ -8990,10 +9230,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>交換間隔（ステップ）</translation>
     </message>
     <message>
-        <source>Message loss</source>
-        <translation>メッセージ欠落率</translation>
-    </message>
-    <message>
         <source>Latency</source>
         <translation>遅延</translation>
     </message>
@@ -9044,6 +9280,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>In real time, the workers run side by side on this PC. Simulated time gives the same result every time, and runs as fast as possible except in a race or the playground.</source>
         <translation>実時間では、このPCの中で各ワーカーが同時に動きます。シミュレーションは毎回同じ結果になり、競争とプレイグラウンド以外では最高速で実行します。</translation>
+    </message>
+    <message>
+        <source>Packet loss</source>
+        <translation>パケット損失</translation>
+    </message>
+    <message>
+        <source>Dropped messages</source>
+        <translation>メッセージの破棄</translation>
     </message>
 </context>
 <context>
@@ -9476,6 +9720,37 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Exporting…</source>
         <translation>エクスポート中…</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::NetworkDialog</name>
+    <message>
+        <source>My network</source>
+        <translation>自社の回線</translation>
+    </message>
+    <message>
+        <source>Run ping between your sites, and enter the slowest link; these values serve all links. Ping covers both directions, so the Lab will show about half of its time and loss.</source>
+        <translation>拠点間でpingを実行し、最も遅い回線の値を入力してください。すべての回線にこの値を使います。pingは往復の値なので、ラボには時間と損失の約半分が表示されます。</translation>
+    </message>
+    <message>
+        <source>My network…</source>
+        <translation>自社の回線…</translation>
+    </message>
+    <message>
+        <source>Enter what ping prints between your sites, and their bandwidth.</source>
+        <translation>拠点間のpingの結果と帯域幅を入力します。</translation>
+    </message>
+    <message>
+        <source>Enter %1.</source>
+        <translation>%1を入力してください。</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>適用</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
 </context>
 <context>
