@@ -23,7 +23,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kBlockRowHeight(21);
-constexpr int kMaxRowsOnPage = 9;  // A comparison of three by three values fits without scrolling.
+constexpr int kMaxRowsOnPage = 6;  // More would leave the chart too little room on a small screen.
 constexpr int kMaxLinesOnPage = 4;
 
 /// Returns the role by which the style sheet selects a paragraph.
@@ -75,6 +75,13 @@ void fillResultTable(QTableWidget& view, const report::Table& table)
     view.horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
 }
 
+/// Returns the last of the text columns with which \p table begins, so that the spare room parts them from the numbers.
+int columnToStretch(const report::Table& table)
+{
+    const auto firstNumber = std::ranges::find_if(table.columns, &report::Table::Column::isNumber);
+    return std::max(0, int(firstNumber - table.columns.begin()) - 1);
+}
+
 }  // namespace
 
 BlockView::BlockView(Style style, report::Blocks blocks) : m_style(style), m_column(new QVBoxLayout(this))
@@ -94,6 +101,16 @@ void BlockView::setBlocks(report::Blocks blocks)
 {
     m_blocks = std::move(blocks);
     refresh();
+}
+
+int BlockView::selectedMarker() const
+{
+    for (const PlotView* chart : findChildren<PlotView*>()) {
+        if (chart->selectedMarker() >= 0) {
+            return chart->selectedMarker();
+        }
+    }
+    return -1;
 }
 
 void BlockView::refresh()
@@ -147,7 +164,8 @@ void BlockView::add(const report::Paragraph& paragraph)
     const bool scrolls = m_style == Style::page && lines.size() > kMaxLinesOnPage;
     QLabel* label = scrolls ? nextScrollingLabel() : nextWidget<QLabel>();
     setRole(label, paragraphRole(paragraph.kind));
-    label->setFont(paragraph.kind == report::Paragraph::Kind::headline ? uiFont(16, true) : uiFont());
+    const int headlineSize = m_style == Style::page ? 20 : 16;
+    label->setFont(paragraph.kind == report::Paragraph::Kind::headline ? uiFont(headlineSize, true) : uiFont());
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -189,7 +207,7 @@ void BlockView::add(const report::Table& table)
     int visibleRows = view->rowCount();
     if (m_style == Style::page) {
         visibleRows = std::min(visibleRows, kMaxRowsOnPage);
-        view->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
+        view->horizontalHeader()->setSectionResizeMode(columnToStretch(table), QHeaderView::Stretch);
     }
     view->ensurePolished();
     view->setFixedHeight(view->horizontalHeader()->sizeHint().height() + visibleRows * kBlockRowHeight.rounded() + 2);
@@ -204,6 +222,7 @@ void BlockView::add(const report::FigureRow& row)
         auto* chart = nextWidget<PlotView>();
         chart->setAccessibleName(tr("Chart of the results"));
         chart->setFigure(figure);
+        connect(chart, &PlotView::currentItemChanged, this, &BlockView::selectionChanged, Qt::UniqueConnection);
         m_column->setStretchFactor(chart, 1);
     }
 }
