@@ -83,7 +83,7 @@ private Q_SLOTS:
     void theSearchReadsLabelsPathsAndHelp()
     {
         QCOMPARE(m_sheet->focusWidget(), &line(u"Search settings"_s));
-        for (const QString& query : {u"LATENCY"_s, u"network.latency_ms"_s, u"delay one-way"_s}) {
+        for (const QString& query : {u"LATENCY"_s, u"network.latency_ms"_s, u"direction delay"_s}) {
             type(u"Search settings"_s, query);
             QVERIFY(hasLine(u"Latency"_s));
             QVERIFY(!hasLine(u"Seed"_s));
