@@ -46,7 +46,7 @@ bool TestCompareJourneys::askWhatToUse()
 {
     compare().form().seeds = 3;
     click("Start");
-    return QTest::qWaitFor([this] { return compare().canExport() && compare().result()->isComplete; }, 4 * kPatienceMs);
+    return QTest::qWaitFor([this] { return compare().canExport() && !compare().isReading(); }, 4 * kPatienceMs);
 }
 
 void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()

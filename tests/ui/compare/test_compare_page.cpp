@@ -82,7 +82,9 @@ struct Rig {
 
     [[nodiscard]] bool waitForResult() const
     {
-        const auto isDone = [this] { return session.canExport() && session.result()->isComplete; };
+        const auto isDone = [this] {
+            return session.canExport() && !session.isReading() && session.result()->isComplete;
+        };
         return QTest::qWaitFor([&] { return isDone() || !failures.isEmpty(); }, user::kPatienceMs) && isDone();
     }
 
