@@ -60,8 +60,8 @@ class Comparison {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
     /// holds other files, or belongs to another plan, to other data or to version 3.0. If the scenario's
-    /// `workers.step_ms` is "measure", the step time is measured once for all runs. \param plan  This may also be the
-    /// plan from readComparisonFolder() or from an earlier Comparison.
+    /// `workers.step_ms` is "measure", the step time is measured once for all runs.
+    /// \param plan  This may also be the plan from readComparisonFolder() or from an earlier Comparison.
     static Result<std::unique_ptr<Comparison>> start(ComparisonPlan plan, DataLoader load,
                                                      const ComparisonOptions& options);
     ~Comparison();

@@ -32,9 +32,10 @@ struct InspectionCounts {
 Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const ScenarioDocument& threeFactories)
 {
     const auto racer = [&json](const char* protocol) {
-        const nlohmann::json& curve = json.at("protocols").at(protocol).at("times_to_accuracy");
+        const nlohmann::json& measured = json.at("protocols").at(protocol);
+        const nlohmann::json& curve = measured.at("times_to_accuracy");
         std::ignore = curve.at(0);  // This throws if the curve is empty.
-        return MeasuredRaces::Racer{protocol, curve};
+        return MeasuredRaces::Racer{protocol, curve, measured.at("reached")};
     };
     const auto rival = [&](const char* protocol) {
         const nlohmann::json& duel = json.at("against").at(protocol);

@@ -43,6 +43,7 @@ struct MeasuredRaces {
     struct Racer {
         std::string protocol;
         std::vector<std::array<double, 2>> curve;  ///< See VariantResult::timesToAccuracy. It is never empty.
+        int reached = 0;  ///< The races in which it reached the target. If it missed any, its times are lower bounds.
 
         [[nodiscard]] double timeToTargetS() const { return curve.back().front(); }
     };

@@ -115,7 +115,10 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
         const ColorRole color =
             racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
         const double arrivalS = racer.timeToTargetS();
-        const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
+        LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
+        if (racer.reached < races.count) {
+            time = {GOSSIP_TEXT("at least %1"), {time}};
+        }
         const Line arrivalMark{.name = {},
                                .colorRole = color,
                                .points = {{arrivalS, 0.0}, {arrivalS, 100.0 * target}},

@@ -12,7 +12,7 @@ import json
 import re
 from pathlib import Path
 
-from tuned import SEEDS, compare, recommended, values_of
+from tuned import SEEDS, best_points, compare, values_of
 
 RACES = Path(__file__).resolve().parents[2] / "resources/demo/races.json"
 NETWORKS = {"with_loss": ["network.latency_ms=150", "network.packet_loss=0.007", "stop.seconds=30"],
@@ -32,8 +32,8 @@ def race(cli, settings, protocols, folder):
 
 
 def tuned_settings(cli, network, folder):
-    """Returns the recommended values of all protocols as overrides."""
-    rows = recommended(cli, comparison(network, [GOSSIP, *RIVALS, "gosgd"]), folder)
+    """Returns the fastest values of all protocols as overrides."""
+    rows = best_points(cli, comparison(network, [GOSSIP, *RIVALS, "gosgd"]), folder)
     return [f"protocol_overrides.{row['protocol']}.{key.split('.')[1]}={value}"
             for row in rows for key, value in values_of(row).items() if key != "protocol.id"]
 
@@ -55,7 +55,8 @@ def measure(cli, settings, folder):
         return sum(abs(times[each, seed] - variants[each]["time_to_target_s"]) for each in (GOSSIP, "allreduce"))
 
     return {"set": settings, "races": len(SEEDS), "typical_seed": min(SEEDS, key=distance_from_means), "against": against,
-            "protocols": {name: {"margin_s": round(row["time_to_target_s_high"] - row["time_to_target_s"], 3),
+            "protocols": {name: {"reached": row["reached"],
+                                 "margin_s": round(row["time_to_target_s_high"] - row["time_to_target_s"], 3),
                                  "times_to_accuracy": [[round(value, 3) for value in pair] for pair in row["times_to_accuracy"]]}
                           for name, row in variants.items()}}
 

@@ -21,12 +21,17 @@ def compare(cli, comparison, folder):
     return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
 
 
-def recommended(cli, comparison, folder):
-    """Returns the row that `compare --tune` recommends for each variant of `comparison`.
+def best_points(cli, comparison, folder):
+    """Returns each variant's best point of `compare --tune`, with the seeds 1 to 10: the fastest, or else the most accurate.
 
-    The search chooses with seeds of its own, so one seed for its results is enough here.
+    The search itself recommends less traffic at up to a tenth more time, which would handicap a protocol in a race.
     """
-    return compare(cli, {**comparison, "seeds": [1], "tune": True}, folder)["variants"]
+    def rank(point):
+        return -point["reached"], point["time_to_target_s"] or 0, -(point["score"] or 0)
+
+    search = compare(cli, {**comparison, "seeds": list(range(1, 11)), "tune": True}, folder)
+    return [min((point for point in search["points"] if point["variant"] == variant["variant"]), key=rank)
+            for variant in search["variants"]]
 
 
 def values_of(row):
@@ -41,7 +46,7 @@ def tune_and_compare(cli, scenario, settings, protocols, folder):
     """
     variants = [{"set": {"protocol.id": name, **{f"protocol.{key}": value for key, value in fixed.items()}}}
                 for name, fixed in protocols.items()]
-    tuned = recommended(cli, {"scenario": scenario, "set": settings, "variants": variants}, folder / "tuning")
+    tuned = best_points(cli, {"scenario": scenario, "set": settings, "variants": variants}, folder / "tuning")
     # Without a validation set, the target is timed on the test data.
     comparison = {"scenario": scenario, "set": [*settings, "dataset.split.validation_share=0"], "seeds": SEEDS,
                   "variants": [{"name": NAMES[row["protocol"]], "set": values_of(row)} for row in tuned]}

@@ -3,7 +3,7 @@
 """Runs five protocols both simulated and over real TCP, for resources/docs/results/forecast.md. This is not a test.
 
 The real PCs are processes in network namespaces, on the switch of lan.py. Results that OUT already holds are only read.
-The three conditions take about half an hour on an idle computer, and the chart needs Matplotlib.
+The three conditions take about 25 minutes on an idle computer, and the chart needs Matplotlib.
 """
 import argparse
 import json
@@ -149,12 +149,15 @@ def draw(results, path):
     from matplotlib.ticker import FormatStrFormatter, LogLocator, NullFormatter
     colors = dict(zip(NAMES, ["#0b6bcb", "#7b3fa0", "#0f7a63", "#c85f0a", "#666666"]))
     shapes = dict(zip(CONDITIONS, "os^"))
-    figure, panels = plt.subplots(1, 2, figsize=(10, 5.2), layout="constrained")
-    for panel, key, title in zip(panels, ["steps_per_s", "mb_per_s"], ["Steps per second", "Traffic [MB/s]"]):
+    figure, panels = plt.subplots(1, 3, figsize=(12, 4.6))
+    titles = {"steps_per_s": "Steps per second", "mb_per_s": "Traffic [MB/s]", "time_to_target_s": "Time to the target [s]"}
+    for panel, (key, title) in zip(panels, titles.items()):
         values = []
         for name, (simulated, measured) in results.items():
             for protocol in NAMES:
-                point = mean(measured[protocol], key), mean(simulated[protocol], key)
+                limit = CONDITIONS[name]["scenario"]["stop"]["seconds"]
+                point = [mean_time(runs, limit) if key == "time_to_target_s" else mean(runs, key)
+                         for runs in (measured[protocol], simulated[protocol])]
                 panel.plot(*point, shapes[name], color=colors[protocol], markersize=8, markerfacecolor="none", markeredgewidth=1.8)
                 values += point
         ends = [min(values) / 1.5, max(values) * 1.5]
@@ -169,7 +172,8 @@ def draw(results, path):
     keys += [Line2D([], [], color="black", marker=shapes[name], markerfacecolor="none", linestyle="", label=CONDITIONS[name]["title"])
              for name in results]
     keys.append(Line2D([], [], color="#eeeeee", linewidth=10, label="Within 25 %"))
-    figure.legend(handles=keys, loc="outside lower center", ncols=5, frameon=False)
+    figure.legend(handles=keys, loc="lower center", ncol=5, frameon=False)
+    figure.tight_layout(rect=(0, 0.1, 1, 1))
     figure.savefig(path, dpi=90)
 
 
