@@ -7,6 +7,7 @@
 #include "engine/core/text/joined_texts.h"
 #include "engine/report/curves.h"
 #include "engine/report/report_format.h"
+#include "engine/report/setting_axis.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
@@ -61,27 +62,14 @@ LocalizedText paceAssumptions(const ComparisonPlan& plan)
     return joinedTexts(GOSSIP_TEXT("%1, %2"), settings);
 }
 
-/// Returns the horizontal position of each variant, which is NaN if it has none.
-std::vector<double> pacePositions(const compare::PaceAxis& axis)
+/// Returns the values of \p varied, with infinity for an unlimited bandwidth.
+std::vector<std::optional<double>> valuesOnAxis(const compare::PaceAxis& varied)
 {
-    const double factor = describeKey(axis.key).isPercent ? 100.0 : 1.0;
-    std::vector<double> positions;
-    for (const std::optional<double>& value : axis.values) {
-        const bool isUnlimited = axis.key == "network.bandwidth_mbps" && value == 0.0;
-        positions.push_back(value && !isUnlimited ? factor * *value : NAN);
+    std::vector<std::optional<double>> values = varied.values;
+    if (varied.key == "network.bandwidth_mbps") {
+        std::ranges::replace(values, std::optional(0.0), std::optional(HUGE_VAL));
     }
-    return positions;
-}
-
-Axis paceHorizontalAxis(const std::string& key, const std::vector<double>& positions)
-{
-    const FieldInfo field = describeKey(key);
-    const std::string unit = field.isPercent ? "%" : field.unit;
-    Axis axis{.title = {unit.empty() ? "%1" : "%1 [%2]", {translatable(field.label), translatable(unit)}}};
-    if (std::ranges::count(positions, 0.0) == 0) {
-        axis.scale = Axis::Scale::logarithmic;
-    }
-    return axis;
+    return values;
 }
 
 }  // namespace
@@ -114,31 +102,31 @@ Table paceTable(const ComparisonResult& result)
 
 LineFigure paceFigure(const ComparisonResult& result)
 {
-    const compare::PaceAxis axis = compare::paceAxisOf(result);
-    const std::vector<double> positions = pacePositions(axis);
-    const auto waits = [](const VariantResult& variant) { return idleShareOf(variant) > 0.0; };
-    const bool showsIdleTime = std::ranges::any_of(result.variants, waits);
+    const compare::PaceAxis varied = compare::paceAxisOf(result);
     CurveSet series;
-    std::vector<std::vector<Point>> points;
+    std::vector<std::size_t> lineOfVariant;
     for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        const VariantResult& variant = result.variants[i];
-        const auto isOwn = [&](const CurveGroup& group) { return group.name.str() == axis.series[i].str(); };
+        const auto isOwn = [&](const CurveGroup& group) { return group.name.str() == varied.series[i].str(); };
         const auto line = std::size_t(std::ranges::find_if(series.groups, isOwn) - series.groups.begin());
         if (line == series.groups.size()) {
-            series.groups.push_back({axis.series[i], variant.variant.protocol, {}});
-            points.emplace_back();
+            series.groups.push_back({varied.series[i], result.variants[i].variant.protocol, {}});
         }
-        const std::optional<double> y = showsIdleTime ? idleShareOf(variant) : variant.pace.stepsPerExchange;
-        if (y && std::isfinite(positions[i])) {
-            points[line].push_back({positions[i], *y});
-        }
+        lineOfVariant.push_back(line);
     }
     LineFigure figure = curveFigure(series, CurveMetric::loss);  // Supplies the styles of the lines.
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        std::ranges::sort(points[i], {}, &Point::x);
-        figure.lines[i].points = std::move(points[i]);
+
+    const std::vector<std::optional<double>> values = valuesOnAxis(varied);
+    const SettingAxis axis(varied.key, values);
+    const auto waits = [](const VariantResult& variant) { return idleShareOf(variant) > 0.0; };
+    const bool showsIdleTime = std::ranges::any_of(result.variants, waits);
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        const VariantResult& variant = result.variants[i];
+        const std::optional<double> y = showsIdleTime ? idleShareOf(variant) : variant.pace.stepsPerExchange;
+        if (y) {
+            axis.addPoint(figure, lineOfVariant[i], values[i], {.mean = *y, .interval = {}});
+        }
     }
-    figure.x = paceHorizontalAxis(axis.key, positions);
+    figure.x = axis.axis();
     figure.y = {.title = {kIdleTimeTitle, {}}, .isPercent = true};
     if (!showsIdleTime) {
         figure.y = {.title = {kStepsBetweenTitle, {}}, .scale = Axis::Scale::logarithmic};
