@@ -69,8 +69,8 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
 LocalizedText raceCause(const MeasuredRaces& races)
 {
     if (races.typicalRace.scenario().network.packetLoss > 0.0) {
-        return {GOSSIP_TEXT("All-reduce waits for the others at every step, so lost packets slow it most. Local SGD "
-                            "waits only now and then."),
+        return {GOSSIP_TEXT("All-reduce waits for the others at every step, so lost packets slow it more than Local "
+                            "SGD, which waits only now and then."),
                 {}};
     }
     return {GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over update "

@@ -7610,10 +7610,6 @@
         <translation>パケット損失%1なら、更新ゴシップは%2や%3より速いとは言えません。</translation>
     </message>
     <message>
-        <source>All-reduce waits for the others at every step, so lost packets slow it most. Local SGD waits only now and then.</source>
-        <translation>毎回全員を待つAll-reduceは、パケットが失われると最も大きく遅れます。Local SGDは、ときどき待つだけです。</translation>
-    </message>
-    <message>
         <source>Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. Update gossip sends to all peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time.</source>
         <translation>遅延%1 ms、パケット損失%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。従来のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
     </message>
@@ -7752,6 +7748,10 @@
     <message>
         <source>network.model_mb: a study reports on the model that it trains. Set it to 0, or use a comparison.</source>
         <translation>network.model_mb：導入評価の結果は、実際に学習したモデルについてのものです。0にするか、比較を使ってください。</translation>
+    </message>
+    <message>
+        <source>All-reduce waits for the others at every step, so lost packets slow it more than Local SGD, which waits only now and then.</source>
+        <translation>毎回全員を待つAll-reduceは、パケットが失われると、ときどき待つだけのLocal SGDより大きく遅れます。</translation>
     </message>
 </context>
 <context>

@@ -73,7 +73,8 @@ private Q_SLOTS:
         }
     }
 
-    /// The last scenes say that loss slows all-reduce most, and that nobody wins without it.
+    /// The last scenes say that loss slows all-reduce more than Local SGD and update gossip, and that nobody wins
+    /// without it.
     void theMeasuredRacesSupportTheLastScenes()
     {
         const auto races = readDemoRaces(m_scenario);
@@ -84,9 +85,8 @@ private Q_SLOTS:
         const auto delayS = [&races](auto racer) {
             return (races->withLoss.*racer).timeToTargetS() - (races->withoutLoss.*racer).timeToTargetS();
         };
-        QVERIFY(delayS(&MeasuredRaces::allReduce) >
-                std::max(
-                    {delayS(&MeasuredRaces::gossip), delayS(&MeasuredRaces::localSgd), delayS(&MeasuredRaces::goSgd)}));
+        QVERIFY(delayS(&MeasuredRaces::allReduce) > delayS(&MeasuredRaces::localSgd));
+        QVERIFY(delayS(&MeasuredRaces::allReduce) > delayS(&MeasuredRaces::gossip));
     }
 
     void theChartAgreesWithTheHeadline()
@@ -101,6 +101,20 @@ private Q_SLOTS:
                 }
             }
         }
+    }
+
+    void aMeanWithMissesIsShownAsALowerBound()
+    {
+        MeasuredRaces races = readDemoRaces(m_scenario)->withoutLoss;
+        const auto lowerBounds = [&races] {
+            const auto isBound = [](const report::Line& line) {
+                return line.name.str().find("at least") != std::string::npos;
+            };
+            return std::ranges::count_if(report::measuredRacesFigure(races).lines, isBound);
+        };
+        QCOMPARE(lowerBounds(), 0);
+        --races.goSgd.reached;
+        QCOMPARE(lowerBounds(), 1);
     }
 
     void theHeadlineFollowsEachVerdict()
