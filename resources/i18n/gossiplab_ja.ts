@@ -7455,7 +7455,7 @@
     </message>
     <message>
         <source>Ping loss</source>
-        <translation>pingの損失率</translation>
+        <translation>pingのパケット損失</translation>
     </message>
     <message>
         <source>The packet loss that ping prints. Send a few hundred pings.</source>

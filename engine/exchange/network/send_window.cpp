@@ -40,10 +40,14 @@ void SendWindow::add(const Entry& entry, double admittedS, double nowS)
 
 void SendWindow::postpone(double plannedArrivalS, double acknowledgedS)
 {
-    for (Entry& entry : m_entries) {
-        if (entry.plannedArrivalS >= plannedArrivalS) {
-            entry.acknowledgedS = std::max(entry.acknowledgedS, acknowledgedS);
-        }
+    const auto late = std::ranges::find(m_entries, plannedArrivalS, &Entry::plannedArrivalS);
+    if (late == m_entries.end()) {
+        return;
+    }
+    // Several messages can be due at the same time. The next call must then find the next of them.
+    late->plannedArrivalS = acknowledgedS;
+    for (auto entry = late; entry != m_entries.end(); ++entry) {
+        entry->acknowledgedS = std::max(entry->acknowledgedS, acknowledgedS);
     }
 }
 

@@ -191,9 +191,10 @@ void TestLargerModel::aVariedBandwidthIsTheAxis()
     QVERIFY(isNear(result.variants[0].waitedShare->mean, 0.5, 0.05));
     QCOMPARE(result.variants[1].pace.neededMbps, result.variants[0].pace.neededMbps);
     QVERIFY(result.verdict.str().starts_with("Bandwidth 1255 Mbit/s — Workers wait "));
-    // An unlimited bandwidth has no place on the axis.
+    // An unlimited bandwidth lies a decade beyond the others, and has a label.
     const auto chart = std::get<report::LineFigure>(report::variantFigures(result).front());
-    QCOMPARE(chart.lines.front().points.size(), std::size_t(1));
+    QCOMPARE(chart.lines.front().points.back().x, 12550.0);
+    QCOMPARE(chart.markers.size(), std::size_t(1));
 }
 
 void TestLargerModel::aNoteSaysWhenMoreBandwidthCannotHelp()
