@@ -403,7 +403,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "\n"
                 "Examples:\n"
                 "  gossiplab-cli run two-plants\n"
-                "  gossiplab-cli run two-plants --workers 4 -p 0.02 --packet-loss 0.01 -o results/p002\n"
+                "  gossiplab-cli run two-plants -p 0.02 --packet-loss 0.01 -o results/p002\n"
                 "  gossiplab-cli run playground --rule mine.lua\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
                 "  gossiplab-cli run two-plants --pcs 3\n"
