@@ -161,8 +161,10 @@ bool MarkerPainter::drawLineNames(const std::vector<std::size_t>& lines)
 
 void MarkerPainter::drawLabels()
 {
-    std::ranges::stable_partition(m_markers, &report::Marker::isRinged);
-    std::ranges::stable_partition(m_markers, [this](const report::Marker* marker) { return isSelected(*marker); });
+    std::stable_partition(m_markers.begin(), m_markers.end(),
+                          [](const report::Marker* marker) { return marker->isRinged; });
+    std::stable_partition(m_markers.begin(), m_markers.end(),
+                          [this](const report::Marker* marker) { return isSelected(*marker); });
     for (const report::Marker* marker : m_markers) {
         if (marker->label.text.empty()) {
             continue;
