@@ -19,7 +19,7 @@ namespace gossip {
 enum class EventType : std::uint32_t {
     stepStart,  ///< stepStart and stepEnd are used by the simulated clock only.
     stepEnd,
-    stepDue,        ///< Live clock only: a paced worker may start its next step.
+    stepDue,        ///< Live clock only: a paced worker may start or end its step.
     downlink,       ///< A message takes its turn on the receiver's downlink; see Departure::reachS.
     arrival,        ///< A message is delivered.
     resend,         ///< A lost message is retransmitted.

@@ -70,6 +70,7 @@ void LiveScheduler::pause()
     const Lock lock(m_mutex);
     m_mode = Mode::paused;
     m_clock.stop();
+    m_wake.notifyAll();
 }
 
 void LiveScheduler::resume()
@@ -240,6 +241,9 @@ void LiveScheduler::controlLoop(const std::stop_token& stop)
     while (!stop.stop_requested()) {
         const bool didWork = !m_frozen && processNext();
         checkEnd();
+        if (!mayStartSteps() && m_computing > 0) {
+            reschedulePacedWorkers();  // A pause, a checkpoint and the end do not wait for the pace of a step.
+        }
         // In these two states, runQuiesced() or finishInstant() may be waiting for this thread to finish its work.
         if (m_quiescing || isClockStopped()) {
             m_wake.notifyAll();
@@ -394,9 +398,10 @@ void LiveScheduler::schedule(int worker)
         // Only the first call after a step measures the suspension. A later one, as from reschedulePacedWorkers(),
         // would count the wait for the paced start too, and so delay the step further.
         if (!entry.suspendedS) {
-            entry.suspendedS = m_clock.now() - *entry.startedS - entry.computeS;
+            entry.suspendedS = m_clock.now() - entry.endedS;
         }
-        // A paced step stands for work that cannot begin while the worker waits, so the two times add up.
+        // A paced step that has ended early, as for a checkpoint, is followed by the rest of its time. That stands for
+        // work which cannot be done while the worker waits, so the two times add up.
         dueS = *entry.startedS + *entry.suspendedS + minStepInterval(worker);
     }
     if (dueS > m_clock.now()) {
@@ -407,13 +412,17 @@ void LiveScheduler::schedule(int worker)
     }
 }
 
-/// Reschedules the workers that are waiting for their next step time. They may be due earlier now, because they were
-/// sped up.
+/// Reschedules the workers that are waiting for the start or the end of a step, because either may be due earlier now.
 void LiveScheduler::reschedulePacedWorkers()
 {
     for (const int worker : m_calendar.takeStepsDue()) {
-        m_schedules[std::size_t(worker)].phase = WorkerPhase::idle;
-        schedule(worker);
+        WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+        if (!entry.computed) {
+            entry.phase = WorkerPhase::idle;
+            schedule(worker);
+        } else if (!tryHoldBack(worker)) {
+            makeReady(worker);
+        }
     }
 }
 
@@ -449,7 +458,8 @@ double LiveScheduler::minStepInterval(int worker) const
             ++count;
         }
     }
-    const double ownS = m_schedules[std::size_t(worker)].computeS;
+    const WorkerSchedule& own = m_schedules[std::size_t(worker)];
+    const double ownS = own.computeS + own.finishS;
     const double fullSpeedS = count > 0 ? sum / count : ownS;
     return factor * std::max(m_stepS, fullSpeedS);
 }
@@ -459,19 +469,21 @@ void LiveScheduler::runNextJob()
     const Lock lock(m_mutex);
     std::variant<int, Job> next = std::move(m_ready.front());
     m_ready.pop_front();
-    const ScopedUnlock meanwhile(m_mutex);
-    if (const int* worker = std::get_if<int>(&next)) {
-        runStep(*worker);
-    } else {
+    const int* worker = std::get_if<int>(&next);
+    if (worker == nullptr) {
+        const ScopedUnlock meanwhile(m_mutex);
         // Taking the job out ensures that its captures are destroyed before the lock is acquired again.
         const Job job = std::exchange(std::get<Job>(next), nullptr);
         job(m_slots.at(Executor::threadIndex()));
+    } else if (m_schedules[std::size_t(*worker)].computed) {
+        finishStep(*worker);
+    } else {
+        runStep(*worker);
     }
 }
 
 bool LiveScheduler::tryStartStep(int worker)
 {
-    const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
     // The run may have been paused, quiesced or ended since this step was queued. If it continues, scheduleAll() picks
     // up the idle worker again.
@@ -500,54 +512,96 @@ void LiveScheduler::runStep(int worker)
     if (!tryStartStep(worker)) {
         return;
     }
-    bool stepped = false;
     std::optional<StepTicket> ticket;
-    attempt([&] {
-        Outbox outbox;
-        ticket = m_group.beginStep(worker, m_clock.now(), outbox);
-        flushOutbox(outbox);
-        if (ticket) {
-            const std::optional<float> loss = compute(*ticket);
-            stepped = loss && m_group.finishStep(*ticket, *loss, m_clock.now(), outbox);
+    {
+        const ScopedUnlock meanwhile(m_mutex);
+        attempt([&] {
+            Outbox outbox;
+            ticket = m_group.beginStep(worker, m_clock.now(), outbox);
             flushOutbox(outbox);
-        }
-    });
-    const Lock lock(m_mutex);
-    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    entry.computeS = m_clock.now() - *entry.startedS;
-    entry.phase = WorkerPhase::idle;
-    --m_running;
-    // This is needed even if no step was done: onRunnable() has had no effect while the phase was `running`, and the
-    // worker may have resumed or rejoined meanwhile.
-    schedule(worker);
-    if (ticket && !stepped) {
-        scheduleAll();  // Any worker may now take over the dropped step.
+        });
     }
-    // The end of the last step in progress may end the run or release runQuiesced(), and a dropped step may mean that
-    // all workers have diverged. Other steps skip the check and the notification.
-    const bool wasLastStep = m_running == 0 && (m_quiescing || m_group.reachedLimit() || !m_group.anyWorkerCanStep());
-    if (wasLastStep || !stepped) {
-        checkEnd();
-        m_wake.notifyAll();
+    if (!ticket) {
+        leaveStep(worker, false);
+        return;
+    }
+    compute(*ticket);
+    if (!tryHoldBack(worker)) {
+        finishStep(worker);
     }
 }
 
-/// Returns the loss, or nullopt if computing the gradient has thrown.
-std::optional<float> LiveScheduler::compute(const StepTicket& ticket)
+/// Sets WorkerSchedule::computed. The lock is released meanwhile.
+void LiveScheduler::compute(const StepTicket& ticket)
 {
-    const Lock lock(m_mutex);
     ++m_computing;
     std::optional<float> loss;
     {
         const ScopedUnlock meanwhile(m_mutex);
         attempt([&] { loss = m_group.computeStep(ticket, m_slots.at(Executor::threadIndex())); });
     }
+    WorkerSchedule& entry = m_schedules[std::size_t(ticket.worker)];
+    entry.computed = ComputedStep{ticket, loss};
+    entry.computeS = m_clock.now() - *entry.startedS;
+}
+
+/// Puts the end of the worker's computed step into the calendar. Returns false if the step is to end at once instead.
+bool LiveScheduler::tryHoldBack(int worker)
+{
+    const WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    const double dueS = *entry.startedS + minStepInterval(worker) - entry.finishS;
+    if (dueS <= m_clock.now() || !mayStartSteps() || !m_group.isCurrent(entry.computed->ticket)) {
+        return false;
+    }
+    m_calendar.add(toTicks(dueS), EventType::stepDue, std::uint32_t(worker));
+    m_wake.notifyAll();
+    return true;
+}
+
+/// Lets the worker's computed step update and send. The lock is released meanwhile.
+void LiveScheduler::finishStep(int worker)
+{
     // runFrozen() does not wait for steps that count as computing, so this one must not go on to change its parameters.
     while (m_frozen) {
         m_wake.wait(m_mutex);
     }
     --m_computing;
-    return loss;
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    const ComputedStep step = *std::exchange(entry.computed, std::nullopt);
+    const double begunS = m_clock.now();
+    bool hasStepped = false;
+    if (step.loss) {
+        const ScopedUnlock meanwhile(m_mutex);
+        attempt([&] {
+            Outbox outbox;
+            hasStepped = m_group.finishStep(step.ticket, *step.loss, m_clock.now(), outbox);
+            flushOutbox(outbox);
+        });
+    }
+    entry.finishS = m_clock.now() - begunS;
+    leaveStep(worker, hasStepped);
+    if (!hasStepped) {
+        scheduleAll();  // Any worker may now take over the dropped step.
+    }
+}
+
+/// Undoes tryStartStep(), and schedules the worker's next step.
+void LiveScheduler::leaveStep(int worker, bool hasStepped)
+{
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    entry.endedS = m_clock.now();
+    entry.phase = WorkerPhase::idle;
+    --m_running;
+    // This is needed even if no step was done: onRunnable() has had no effect while the phase was `running`, and the
+    // worker may have resumed or rejoined meanwhile.
+    schedule(worker);
+    // The end of the last step in progress may end the run or release runQuiesced(), and a dropped step may mean that
+    // all workers have diverged. Other steps skip the check and the notification.
+    const bool wasLastStep = m_running == 0 && (m_quiescing || m_group.reachedLimit() || !m_group.anyWorkerCanStep());
+    if (wasLastStep || !hasStepped) {
+        checkEnd();
+        m_wake.notifyAll();
+    }
 }
 
 /// Sends the messages, and then the answers to those that were delivered at once.

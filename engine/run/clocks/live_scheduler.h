@@ -19,8 +19,11 @@ namespace gossip {
 
 /// Runs a worker group in real time. Ready workers share TBB threads first come, first served, and other jobs take
 /// turns with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
-/// That thread belongs to this class, and is not the control thread of the Run, which calls advance(). A step is paced
-/// if it has to wait for minStepInterval(), because the computation is faster than the scenario's step time.
+/// That thread belongs to this class, and is not the control thread of the Run, which calls advance().
+///
+/// A step is paced if its computation takes less than minStepInterval(). It then holds its gradient back, without a
+/// thread, and updates and sends at the end of that interval, like a simulated step or one on a slower PC. Sending at
+/// once would hide the network's delay from the protocols that never wait.
 class LiveScheduler : public Scheduler {
 public:
     LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
@@ -64,17 +67,26 @@ public:
 
 private:
     enum class Mode { fresh, running, paused };
-    enum class WorkerPhase { idle, waiting, running };  ///< Not scheduled, scheduled, or running on a thread.
+    enum class WorkerPhase { idle, waiting, running };  ///< Not scheduled, scheduled, or within a step.
+
+    /// A step that has its gradient, and has yet to update and send.
+    struct ComputedStep {
+        StepTicket ticket;
+        std::optional<float> loss;  ///< It is unset if the computation has thrown.
+    };
 
     struct WorkerSchedule {
         WorkerPhase phase = WorkerPhase::idle;
         std::optional<double> startedS;  ///< Start of the latest step. It is unset before the first.
+        double endedS = 0.0;             ///< End of the latest step.
         /// Time from the end of the latest step until the worker could continue. It is unset until then.
         std::optional<double> suspendedS;
         /// Running mean of the time between step starts. Suspension is excluded, so that waiting for a straggler does
         /// not make a worker look slow.
         double intervalS = 0.0;
-        double computeS = 0.0;  ///< Duration of the latest step.
+        double computeS = 0.0;  ///< How long the latest step took to mix and to compute its gradient.
+        double finishS = 0.0;   ///< How long the latest step took to update and send.
+        std::optional<ComputedStep> computed;
     };
     void onRunnable(int worker) override;
     void scheduleResend(RoutedMessage message, double atS) override;
@@ -101,8 +113,11 @@ private:
     /// Runs \p action, and stops the run if it throws. Call it without the lock.
     void attempt(const auto& action);
     void runNextJob();
-    void runStep(int worker);
-    std::optional<float> compute(const StepTicket& ticket);
+    void runStep(int worker) GOSSIP_REQUIRES(m_mutex);
+    void compute(const StepTicket& ticket) GOSSIP_REQUIRES(m_mutex);
+    bool tryHoldBack(int worker) GOSSIP_REQUIRES(m_mutex);
+    void finishStep(int worker) GOSSIP_REQUIRES(m_mutex);
+    void leaveStep(int worker, bool hasStepped) GOSSIP_REQUIRES(m_mutex);
     void flushOutbox(Outbox& outbox);
     void advanceFlight(Flight&& flight, double nowS, Outbox& answers);
     [[nodiscard]] bool mayStartSteps() const GOSSIP_REQUIRES(m_mutex)
@@ -117,7 +132,7 @@ private:
     [[nodiscard]] bool cannotProgress() const GOSSIP_REQUIRES(m_mutex);
     void checkEnd() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
-    bool tryStartStep(int worker);
+    bool tryStartStep(int worker) GOSSIP_REQUIRES(m_mutex);
 
     const double m_stepS;        ///< The shortest time between two step starts of a worker.
     const bool m_isDistributed;  ///< If true, faults keep their planned times, however late they are applied here.
@@ -134,7 +149,7 @@ private:
     /// The workers (by number) and the jobs that wait for a thread.
     std::deque<std::variant<int, Job>> m_ready GOSSIP_GUARDED_BY(m_mutex);
     int m_running GOSSIP_GUARDED_BY(m_mutex) = 0;             ///< Number of steps in progress.
-    int m_computing GOSSIP_GUARDED_BY(m_mutex) = 0;           ///< Number of those that are computing their gradient.
+    int m_computing GOSSIP_GUARDED_BY(m_mutex) = 0;           ///< Number of those that compute or hold a gradient.
     bool m_frozen GOSSIP_GUARDED_BY(m_mutex) = false;         ///< While true, no event is handled and no step finishes.
     int m_externalActions GOSSIP_GUARDED_BY(m_mutex) = 0;     ///< Number of calls of runOnGroup() in progress.
     bool m_quiescing GOSSIP_GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.

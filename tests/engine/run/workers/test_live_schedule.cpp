@@ -230,19 +230,26 @@ void TestLiveSchedule::waitingForAStragglerDoesNotSlowItFurther()
 void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds_data()
 {
     QTest::addColumn<Wake>("wake");
-    QTest::newRow("not slow any more") << Wake(
-        [](LiveScheduler& live) { live.post({faultOf(FaultKind::slow, {0}, 1.0)}); });
-    QTest::newRow("fault ended") << Wake([](LiveScheduler& live) { live.post({EndFaults{{1}}}); });
-    QTest::newRow("crashed and back") << Wake([](LiveScheduler& live) {
+    QTest::addColumn<std::uint64_t>("steps");
+    const auto add = [](const char* name, std::uint64_t steps, const Wake& wake) {
+        QTest::newRow(name) << wake << steps;
+    };
+    add("not slow any more", 2, [](LiveScheduler& live) { live.post({faultOf(FaultKind::slow, {0}, 1.0)}); });
+    add("fault ended", 2, [](LiveScheduler& live) { live.post({EndFaults{{1}}}); });
+    add("crashed and back", 2, [](LiveScheduler& live) {
         live.post({faultOf(FaultKind::slow, {0}, 1.0)});
         live.post({faultOf(FaultKind::crash, {0})});
         live.post({faultOf(FaultKind::rejoin, {0})});
     });
+    add("pause", 1, &LiveScheduler::pause);
+    add("stop", 1, &LiveScheduler::requestStop);
+    add("checkpoint", 1, [](LiveScheduler& live) { live.runQuiesced([] {}); });
 }
 
 void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
 {
     QFETCH(Wake, wake);
+    QFETCH(std::uint64_t, steps);
     ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 2, 16, 0.5, 3);
     scenario.workers.stepMs = 10.0;
@@ -253,9 +260,10 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
     const auto stepsOf = [&](int worker) { return live.group().statuses()[std::size_t(worker)].steps; };
-    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) == 1 && stepsOf(1) > 5, test::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(1) > 5, test::kPatienceMs);
+    QCOMPARE(stepsOf(0), std::uint64_t(0));  // Its gradient is ready, but a step takes effect only at its end.
     wake(live);
-    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) > 1, test::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) >= steps, test::kPatienceMs);
 }
 
 void TestLiveSchedule::exactlyTheRequestedThreadsAreUsed_data()
