@@ -7,6 +7,7 @@
 #include <array>
 #include <bit>
 #include <cmath>
+#include <cstring>
 #include <functional>
 #include <limits>
 #include <utility>
@@ -123,31 +124,26 @@ class BitReader {
 public:
     explicit BitReader(std::string_view bytes) : m_bytes(bytes) {}
 
-    bool bit()
-    {
-        const std::size_t at = m_count++;
-        if (isBeyondEnd()) {
-            return false;
-        }
-        const auto byte = std::uint8_t(m_bytes[at / 8]);
-        return ((byte >> (at % 8)) & 1) != 0;
-    }
+    bool bit() { return binary(1) != 0; }
+    /// Reads at most kPeekedBits.
     std::uint64_t binary(unsigned bits)
     {
-        std::uint64_t value = 0;
-        for (unsigned i = 0; i < bits; ++i) {
-            value |= std::uint64_t(bit()) << i;
-        }
+        const std::uint64_t value = peek() & ((std::uint64_t{1} << bits) - 1);
+        m_count += bits;
         return value;
     }
-    /// Stops counting at \p limit.
+    /// Returns \p limit for any larger number.
     std::uint64_t unary(std::uint64_t limit)
     {
-        std::uint64_t value = 0;
-        while (value < limit && bit()) {
-            ++value;
+        const std::size_t start = m_count;
+        int ones = kPeekedBits;
+        while (ones == kPeekedBits) {
+            ones = std::min(std::countr_one(peek()), kPeekedBits);
+            m_count += std::size_t(ones);
         }
-        return value;
+        const std::uint64_t value = m_count - start;
+        ++m_count;  // This skips the zero that ends the number.
+        return std::min(value, limit);
     }
     /// An overlong code gives a number above every valid one.
     std::uint64_t gamma()
@@ -166,6 +162,23 @@ public:
     }
 
 private:
+    static constexpr int kPeekedBits = 57;  // Of eight bytes, up to seven bits may have been read already.
+
+    /// Returns at least the next kPeekedBits. Every peer decodes every update, so reading bit by bit would take longer
+    /// than the training.
+    [[nodiscard]] std::uint64_t peek() const
+    {
+        static_assert(std::endian::native == std::endian::little);
+        const std::size_t first = m_count / 8;
+        std::uint64_t word = 0;
+        if (first + sizeof(word) <= m_bytes.size()) {
+            std::memcpy(&word, &m_bytes[first], sizeof(word));  // With a constant size, this is a single load.
+        } else if (first < m_bytes.size()) {
+            std::memcpy(&word, &m_bytes[first], m_bytes.size() - first);
+        }
+        return word >> (m_count % 8);
+    }
+
     std::string_view m_bytes;
     std::size_t m_count = 0;
 };
@@ -246,7 +259,7 @@ std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size
     for (std::uint64_t i = 0; i < count; ++i) {
         const std::uint64_t highPart = reader.unary((size >> lowBits) + 1) << lowBits;
         const std::uint64_t position = next + highPart + reader.binary(lowBits);
-        const float sign = reader.bit() ? -1.0F : 1.0F;
+        const float sign = 1.0F - 2.0F * float(reader.bit());  // A branch would be mispredicted half of the time.
         const auto level = float(reader.gamma());
         const float value = sign * level * sparse.step;
         if (reader.isBeyondEnd() || position >= size || level > SparseVector::kMaxLevel || !std::isfinite(value)) {

@@ -96,6 +96,20 @@ private Q_SLOTS:
         }
     }
 
+    /// Among dense values, a gap is all unary, and so can be longer than the word that the decoder reads at once.
+    void gapsOfAnyLengthAreDecoded()
+    {
+        constexpr std::uint32_t kSize = 500;
+        for (std::uint32_t gap = 0; gap < 200; ++gap) {
+            SparseVector sparse{1.0F, {}, {}};
+            for (std::uint32_t position = gap; position < kSize; ++position) {
+                sparse.positions.push_back(position);
+                sparse.values.push_back(-3.0F);
+            }
+            QVERIFY(decodeSparse(encodeSparse(sparse, kSize), kSize) == sparse);
+        }
+    }
+
     void extremeVectorsHaveValidCodes()
     {
         std::vector<float> x(2000, 1e30F);
