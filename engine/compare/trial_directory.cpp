@@ -92,11 +92,13 @@ Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wante
 
 Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, const DatasetPtr& data, int threads) const
 {
+    const bool isTuning = m_plan.runs[m_run].isTuning;
     RunOptions options{.folder = m_folder,
                        .threads = threads,
-                       .writesPredictions = scenario.workload == Workload::training && !m_plan.runs[m_run].isTuning,
+                       .writesPredictions = scenario.workload == Workload::training && !isTuning,
                        .writesLocalModels = false,
                        .writesBackbone = false,
+                       .testsOnlyAtEnd = isTuning,
                        .horizonS = 0.0,
                        .document = m_plan.scenario};
     const RunFolderState before = runFolderState(m_folder);

@@ -101,7 +101,7 @@ struct EvaluationTask {
 }  // namespace
 
 Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, RunFolder* folder,
-                   bool drawsDecisionMaps)
+                   const RunOptions& options)
     : m_scenario(setup.scenario),
       m_group(scheduler.group()),
       m_scheduler(scheduler),
@@ -112,8 +112,9 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_target(setup.scenario),
       m_examples(examplesOfRun(setup)),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
+      m_testsOnlyAtEnd(m_usesValidation && options.testsOnlyAtEnd),
       m_maxScoredWorkers(maxScoredWorkersDuringRun(m_scenario)),
-      m_mapSide(drawsDecisionMaps ? decisionMapSide(setup) : 0)
+      m_mapSide(options.drawsDecisionMaps ? decisionMapSide(setup) : 0)
 {}
 
 void Recorder::recordStart()
@@ -282,7 +283,7 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
     if (scope != Scope::none && hasModelToScore) {
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
         planWorkers(snapshot, pending);
-        if (hasAllModels) {
+        if (hasAllModels && !onlyValidates(pending)) {
             listIslands(snapshot, m_scenario, pending.record);
             planOutputModel(snapshot, pending);
         }
@@ -312,9 +313,12 @@ Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, Pen
         // The evaluation begins with one sample of each class, so this many mistakes include those on the examples.
         options.mistakes = m_net->classes();
     }
-    PlannedModel planned{.worker = worker, .test = pending.job->add(parameters, options)};
-    if (m_mapSide > 0) {
-        pending.job->addDecisionMap(planned.test, m_mapSide);
+    PlannedModel planned{.worker = worker};
+    if (!onlyValidates(pending)) {
+        planned.test = pending.job->add(parameters, options);
+        if (m_mapSide > 0) {
+            pending.job->addDecisionMap(*planned.test, m_mapSide);
+        }
     }
     // During the run, planOutputModel() validates the output model separately, as the candidate for the best model.
     if (m_usesValidation && (pending.isFinal() || isLocalModel)) {
@@ -383,43 +387,49 @@ ScoredModel Recorder::PendingRecord::resultOf(const PlannedModel& planned) const
 {
     ScoredModel model;
     model.worker = planned.worker;
-    model.test = job->result(planned.test);
+    model.test = job->result(*planned.test);
     if (planned.validation) {
         model.validation = job->result(*planned.validation);
     }
     if (isFinal()) {
-        model.parameters = job->parameters(planned.test);
+        model.parameters = job->parameters(*planned.test);
     }
     return model;
 }
 
-/// Enters the results of the local models into the record of \p pending, and returns these models.
+/// Enters the test results of the local models into the record of \p pending, and returns these models.
 std::vector<ScoredModel> Recorder::enterWorkerScores(PendingRecord& pending) const
 {
     Record& record = pending.record;
     std::vector<ScoredModel> models;
     MeanAndLowest loss;
-    MeanAndLowest onValidation;
     for (const PlannedModel& planned : pending.workers) {
         ScoredModel& model = models.emplace_back(pending.resultOf(planned));
         WorkerRow& row = record.workers[std::size_t(model.worker)];
         row.testAccuracy = model.test.accuracy;
         row.balancedAccuracy = model.test.balancedAccuracy;
         row.exampleAnswers = answersOnExamples(model.test);
-        row.decisionMap = pending.job->decisionMap(planned.test);
+        row.decisionMap = pending.job->decisionMap(*planned.test);
         model.isScored = row.isScored;
-        if (!model.isScored) {
-            continue;
-        }
-        loss.add(model.test.loss);
-        if (planned.validation) {
-            onValidation.add(scoreOf(model.validation, m_scenario.evaluation.metric));
+        if (model.isScored) {
+            loss.add(model.test.loss);
         }
     }
     summarizeWorkerScores(record);
     record.metrics.testLoss = loss.mean;
-    record.metrics.validationScore = onValidation.mean;
     return models;
+}
+
+/// See MetricsRow::validationScore.
+std::optional<double> Recorder::meanValidationScore(const PendingRecord& pending) const
+{
+    MeanAndLowest scores;
+    for (const PlannedModel& planned : pending.workers) {
+        if (planned.validation && pending.record.workers[std::size_t(planned.worker)].isScored) {
+            scores.add(scoreOf(pending.job->result(*planned.validation), m_scenario.evaluation.metric));
+        }
+    }
+    return scores.mean;
 }
 
 /// Enters the results of the finished job of \p pending into its record.
@@ -428,13 +438,16 @@ void Recorder::complete(PendingRecord& pending)
     const EvaluationJob& job = *pending.job;
     m_evaluationCpuSeconds += job.cpuSeconds();
     Record& record = pending.record;
+    record.metrics.validationScore = meanValidationScore(pending);
     FinalModels models;
-    models.local = enterWorkerScores(pending);
+    if (!onlyValidates(pending)) {
+        models.local = enterWorkerScores(pending);
+    }
     if (pending.output) {
         models.output = pending.resultOf(*pending.output);
         record.metrics.averagedAccuracy = models.output->test.accuracy;
         record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
-        record.averagedDecisionMap = job.decisionMap(pending.output->test);
+        record.averagedDecisionMap = job.decisionMap(*pending.output->test);
     }
     if (pending.bestCandidate) {
         keepIfBest(job, *pending.bestCandidate);

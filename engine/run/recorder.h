@@ -29,9 +29,8 @@ namespace gossip {
 class Recorder {
 public:
     /// \param folder  If null, nothing is written.
-    /// \param drawsDecisionMaps  See RunOptions.
     Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, RunFolder* folder,
-             bool drawsDecisionMaps);
+             const RunOptions& options);
 
     /// Takes the record at time 0. Call it before the worker group starts.
     void recordStart();
@@ -92,7 +91,7 @@ private:
     /// The indices in an EvaluationJob of one model on the test set and on the validation set.
     struct PlannedModel {
         int worker = ModelChoice::kOutput;
-        std::size_t test = 0;
+        std::optional<std::size_t> test = {};
         std::optional<std::size_t> validation = {};
     };
     /// A record that awaits its evaluation.
@@ -110,6 +109,10 @@ private:
     };
     [[nodiscard]] GroupSnapshot snapshotAt(double nowS);
     [[nodiscard]] bool isDistributed() const { return m_scenario.clock == Clock::distributed; }
+    [[nodiscard]] bool onlyValidates(const PendingRecord& pending) const
+    {
+        return m_testsOnlyAtEnd && !pending.isFinal();
+    }
     void takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote = {},
                     std::optional<FlatArray> finalOutput = {});
     [[nodiscard]] bool canEndBriefly() const;
@@ -121,6 +124,7 @@ private:
     void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     [[nodiscard]] std::vector<ScoredModel> enterWorkerScores(PendingRecord& pending) const;
+    [[nodiscard]] std::optional<double> meanValidationScore(const PendingRecord& pending) const;
     void complete(PendingRecord& pending);
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
     void keepIfBest(const EvaluationJob& job, std::size_t model);
@@ -145,6 +149,7 @@ private:
     FinalModels m_finalModels;
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
+    const bool m_testsOnlyAtEnd;           ///< See RunOptions.
     const std::size_t m_maxScoredWorkers;  ///< The most workers that an evaluation during the run covers.
     const int m_mapSide;                   ///< DecisionMap::side, or 0 if the run draws no maps.
     double m_lastValidationScore = 0.0;    ///< The latest validation score of the output model.

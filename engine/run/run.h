@@ -38,6 +38,9 @@ struct RunOptions {
     bool writesLocalModels = true;
     /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
     bool writesBackbone = true;
+    /// If true and there is a validation set, the evaluations before the final one measure nothing but
+    /// MetricsRow::validationScore. That is all that tuning needs, at a fraction of the cost.
+    bool testsOnlyAtEnd = false;
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.

@@ -86,7 +86,7 @@ RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<RunFolder> folder, const
       m_scheduler(makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
                                 schedulerOptionsFor(m_setup, options, checkpoint))),
       m_group(m_scheduler->group()),
-      m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get(), options.drawsDecisionMaps),
+      m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get(), options),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
       m_horizonS(options.horizonS)
 {
