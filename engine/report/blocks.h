@@ -60,6 +60,7 @@ struct Table {
     };
     struct Row {
         std::vector<LocalizedText> cells;  ///< One cell per column.
+        bool isBold = false;
     };
     LocalizedText title;
     std::vector<Column> columns;

@@ -100,6 +100,7 @@ struct LineFigure {
     std::vector<FaultSpan> faultSpans = {};
     std::optional<TargetLine> targetLine = {};
     std::vector<Marker> markers = {};
+    LocalizedText cornerNote = {};  ///< In a chart with markers, what the bottom left corner stands for.
 };
 
 /// A matrix of colored cells.

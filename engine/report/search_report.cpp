@@ -87,6 +87,7 @@ LineFigure searchFigure(const ComparisonResult& result)
     figure.x = {.title = {GOSSIP_TEXT("Data sent"), {}}, .isBytes = true, .scale = Axis::Scale::logarithmic};
     if (result.ranksByTime) {
         figure.x.title = {GOSSIP_TEXT("Traffic to %1"), {searchTarget(result)}};
+        figure.cornerNote = {GOSSIP_TEXT("↙ faster, with less traffic"), {}};
     }
     figure.title = {GOSSIP_TEXT("Rings mark the recommended settings, and bars the 95 % confidence intervals"), {}};
     for (std::size_t variant = 0; variant < result.variants.size(); ++variant) {
@@ -112,7 +113,8 @@ Table recommendationTable(const ComparisonResult& result)
     std::vector<VariantResult> variants;
     for (const std::size_t index : variantsByAdvice(result)) {
         const VariantResult& variant = variants.emplace_back(result.variants[index]);
-        table.rows.push_back({{variant.name, tunedValuesLabel(variant.firstRun).value_or(verbatim("–"))}});
+        table.rows.push_back({.cells = {variant.name, tunedValuesLabel(variant.firstRun).value_or(verbatim("–"))},
+                              .isBold = index == result.recommended});
     }
     const auto addColumn = [&](LocalizedText title, const VariantCell& cellOf) {
         addVariantColumn(table, variants, std::move(title), cellOf);

@@ -7753,6 +7753,10 @@
         <source>All-reduce waits for the others at every step, so lost packets slow it more than Local SGD, which waits only now and then.</source>
         <translation>毎回全員を待つAll-reduceは、パケットが失われると、ときどき待つだけのLocal SGDより大きく遅れます。</translation>
     </message>
+    <message>
+        <source>↙ faster, with less traffic</source>
+        <translation>↙ 速く、通信量が少ない</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>

@@ -69,7 +69,11 @@ void fillResultTable(QTableWidget& view, const report::Table& table)
         const bool isNumber = table.columns[column].isNumber;
         view.setHorizontalHeaderItem(int(column), makeResultCell(table.columns[column].title, isNumber));
         for (std::size_t row = 0; row < table.rows.size(); ++row) {
-            view.setItem(int(row), int(column), makeResultCell(table.rows[row].cells[column], isNumber));
+            QTableWidgetItem* cell = makeResultCell(table.rows[row].cells[column], isNumber);
+            QFont font = cell->font();
+            font.setBold(table.rows[row].isBold);
+            cell->setFont(font);
+            view.setItem(int(row), int(column), cell);
         }
     }
     view.horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);

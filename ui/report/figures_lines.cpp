@@ -108,6 +108,7 @@ private:
             drawEndLabels();
         }
         markers.drawLabels();
+        markers.drawCornerNote();
     }
 
     /// Writes the name below the target line if a curve ends above it, and otherwise above it.

@@ -178,4 +178,17 @@ void MarkerPainter::drawLabels()
     }
 }
 
+void MarkerPainter::drawCornerNote()
+{
+    if (m_figure.cornerNote.text.empty()) {
+        return;
+    }
+    const QString note = m_context.text(m_figure.cornerNote);
+    QRectF box(0.0, 0.0, labelWidth(note), kMarkerTextHeight);
+    box.moveBottomLeft(m_layout.plot.bottomLeft() + QPointF(4.0, -3.0));
+    if (isFree(box)) {
+        drawLabel({box.left(), box.center().y()}, note, box.width(), Qt::AlignLeft, m_context.canvas, "muted");
+    }
+}
+
 }  // namespace gossip::ui

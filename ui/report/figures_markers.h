@@ -24,6 +24,8 @@ public:
     bool drawLineNames(const std::vector<std::size_t>& lines);
     /// Writes the labels that have room. Those of the selected and the ringed markers go first.
     void drawLabels();
+    /// Writes LineFigure::cornerNote, if it has room.
+    void drawCornerNote();
 
 private:
     [[nodiscard]] QPointF centerOf(const report::Point& point) const { return m_layout.at(point.x, point.y); }

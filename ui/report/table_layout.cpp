@@ -23,13 +23,13 @@ constexpr double kPadding = 3.6;                 // Above and below a row's text
 constexpr double kMinJapaneseColumnChars = 5.0;  // Narrower columns of Japanese text look ragged.
 
 /// Returns the width of the longest part of \p text that must not be broken.
-double minUnbrokenWidth(const QString& text, double size)
+double minUnbrokenWidth(const QString& text, double size, bool isBold)
 {
     double least = 0.0;
     for (const QString& word : text.split(QLatin1Char(' '))) {
         // Japanese punctuation begins at U+3000, and kana and kanji follow it.
         const bool isJapanese = std::any_of(word.begin(), word.end(), [](QChar c) { return c.unicode() >= 0x3000; });
-        double width = reportTextWidth(word, size);
+        double width = reportTextWidth(word, size, isBold);
         if (isJapanese) {  // Japanese has no spaces, and can be broken almost anywhere.
             width = std::min(width, kMinJapaneseColumnChars * size);
         }
@@ -54,16 +54,16 @@ ColumnWidthNeeds measureTableColumns(const rep::Table& table, const ReportLangua
 {
     const std::size_t columns = table.columns.size();
     ColumnWidthNeeds needs{std::vector<double>(columns), std::vector<double>(columns)};
-    const auto measure = [&needs](std::size_t column, const QString& text, double size) {
+    const auto measure = [&needs](std::size_t column, const QString& text, double size, bool isBold) {
         for (const QString& line : text.split(QLatin1Char('\n'))) {
-            needs.least[column] = std::max(needs.least[column], minUnbrokenWidth(line, size));
-            needs.natural[column] = std::max(needs.natural[column], reportTextWidth(line, size) + 0.5);
+            needs.least[column] = std::max(needs.least[column], minUnbrokenWidth(line, size, isBold));
+            needs.natural[column] = std::max(needs.natural[column], reportTextWidth(line, size, isBold) + 0.5);
         }
     };
     for (std::size_t column = 0; column < columns; ++column) {
-        measure(column, language.text(table.columns[column].title), kTableHeaderFontSize);
+        measure(column, language.text(table.columns[column].title), kTableHeaderFontSize, false);
         for (const rep::Table::Row& row : table.rows) {
-            measure(column, language.text(row.cells[column]), kTableFontSize);
+            measure(column, language.text(row.cells[column]), kTableFontSize, row.isBold);
         }
     }
     return needs;
@@ -160,7 +160,8 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
     items.push_back({.height = head.height, .gap = 8.0, .keepWithNext = true, .draw = drawHead});
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const TableRowLayout row =
-            layoutTableRow(table, layout, table.rows[i].cells, language, {.size = kTableFontSize, .leading = 1.4});
+            layoutTableRow(table, layout, table.rows[i].cells, language,
+                           {.size = kTableFontSize, .isBold = table.rows[i].isBold, .leading = 1.4});
         const auto draw = [row, layout, width](const QRectF& rect, Canvas& canvas) {
             drawRow(row, layout, rect, false, canvas);
             canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)},
