@@ -10,6 +10,7 @@
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/compare/plan/variant_names.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/run/folder/summary_writer.h"

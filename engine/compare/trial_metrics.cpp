@@ -4,6 +4,7 @@
 #include "engine/compare/comparison.h"
 #include "engine/compare/long_table.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/compare/plan/variant_names.h"
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/core/text/csv_header.h"

@@ -5,9 +5,8 @@
 #include "engine/compare/result/pace.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
-#include "engine/report/curves.h"
 #include "engine/report/report_format.h"
-#include "engine/report/setting_axis.h"
+#include "engine/report/sweep_figure.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
@@ -62,16 +61,6 @@ LocalizedText paceAssumptions(const ComparisonPlan& plan)
     return joinedTexts(GOSSIP_TEXT("%1, %2"), settings);
 }
 
-/// Returns the values of \p varied, with infinity for an unlimited bandwidth.
-std::vector<std::optional<double>> valuesOnAxis(const compare::PaceAxis& varied)
-{
-    std::vector<std::optional<double>> values = varied.values;
-    if (varied.key == "network.bandwidth_mbps") {
-        std::ranges::replace(values, std::optional(0.0), std::optional(HUGE_VAL));
-    }
-    return values;
-}
-
 }  // namespace
 
 Table paceTable(const ComparisonResult& result)
@@ -102,31 +91,16 @@ Table paceTable(const ComparisonResult& result)
 
 LineFigure paceFigure(const ComparisonResult& result)
 {
-    const compare::PaceAxis varied = compare::paceAxisOf(result);
-    CurveSet series;
-    std::vector<std::size_t> lineOfVariant;
-    for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        const auto isOwn = [&](const CurveGroup& group) { return group.name.str() == varied.series[i].str(); };
-        const auto line = std::size_t(std::ranges::find_if(series.groups, isOwn) - series.groups.begin());
-        if (line == series.groups.size()) {
-            series.groups.push_back({varied.series[i], result.variants[i].variant.protocol, {}});
-        }
-        lineOfVariant.push_back(line);
-    }
-    LineFigure figure = curveFigure(series, CurveMetric::loss);  // Supplies the styles of the lines.
-
-    const std::vector<std::optional<double>> values = valuesOnAxis(varied);
-    const SettingAxis axis(varied.key, values);
     const auto waits = [](const VariantResult& variant) { return idleShareOf(variant) > 0.0; };
     const bool showsIdleTime = std::ranges::any_of(result.variants, waits);
-    for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        const VariantResult& variant = result.variants[i];
-        const std::optional<double> y = showsIdleTime ? idleShareOf(variant) : variant.pace.stepsPerExchange;
-        if (y) {
-            axis.addPoint(figure, lineOfVariant[i], values[i], {.mean = *y, .interval = {}});
+    const auto heightOf = [showsIdleTime](const VariantResult& variant) -> std::optional<Estimate> {
+        const std::optional<double> height = showsIdleTime ? idleShareOf(variant) : variant.pace.stepsPerExchange;
+        if (!height) {
+            return std::nullopt;
         }
-    }
-    figure.x = axis.axis();
+        return Estimate{.mean = *height, .interval = {}};
+    };
+    LineFigure figure = figureOverSweptKey(result, heightOf);
     figure.y = {.title = {kIdleTimeTitle, {}}, .isPercent = true};
     if (!showsIdleTime) {
         figure.y = {.title = {kStepsBetweenTitle, {}}, .scale = Axis::Scale::logarithmic};

@@ -37,7 +37,7 @@ void markMisses(LineFigure& figure, const ComparisonResult& result)
 
 }  // namespace
 
-LineFigure sweepFigure(const ComparisonResult& result)
+LineFigure figureOverSweptKey(const ComparisonResult& result, const VariantHeight& heightOf)
 {
     const std::vector<std::vector<std::size_t>> lines = result.lines();
     std::vector<const VariantResult*> firstOfLines;
@@ -49,15 +49,22 @@ LineFigure sweepFigure(const ComparisonResult& result)
     for (const VariantResult& variant : result.variants) {
         values.push_back(result.sweptValueOf(variant));
     }
-    const SettingAxis axis(result.plan.keys[*result.sweptKey], values);
+    const SettingAxis axis(*result.sweptKey, values);
     figure.x = axis.axis();
     for (std::size_t line = 0; line < lines.size(); ++line) {
         for (const std::size_t variant : lines[line]) {
-            if (const std::optional<Estimate> y = heightInSweep(result, result.variants[variant])) {
+            if (const std::optional<Estimate> y = heightOf(result.variants[variant])) {
                 axis.addPoint(figure, line, values[variant], *y);
             }
         }
     }
+    return figure;
+}
+
+LineFigure sweepFigure(const ComparisonResult& result)
+{
+    const auto heightOf = [&result](const VariantResult& variant) { return heightInSweep(result, variant); };
+    LineFigure figure = figureOverSweptKey(result, heightOf);
     markMisses(figure, result);
     const bool hasIntervals = int(result.plan.seeds.size()) >= kMinSeedsForClaim;
     figure.title = {hasIntervals ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)") : "%1",

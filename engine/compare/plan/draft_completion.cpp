@@ -3,6 +3,7 @@
 #include "engine/compare/plan/larger_model.h"
 #include "engine/compare/plan/plan_draft.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/compare/plan/variant_names.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/key_labels.h"

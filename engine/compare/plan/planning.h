@@ -45,9 +45,6 @@ Result<void> planFirstRound(ComparisonPlan& plan);
 /// value, so this returns \p plan with the step time of \p measured for all of them.
 Result<ComparisonPlan> withMeasuredSettings(const ComparisonPlan& plan, const Scenario& measured);
 
-/// Returns the description of exchangeRateKey(), or null if \p protocol has none.
-const ParameterInfo* exchangeRateParameter(const std::string& protocol);
-
 /// Returns the description of TunedValues::coupling, or null if \p protocol has none.
 const ParameterInfo* couplingParameter(const std::string& protocol);
 
@@ -66,9 +63,6 @@ double roundedToDigits(double value, int digits);
 /// Fails if the scenario's stop limits do not tell the number of steps.
 /// \param data  Null for workloads without data.
 Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget);
-
-/// Returns the name of a variant in all results, such as "GoSGD, Latency 20 ms".
-LocalizedText variantName(const ComparisonPlan& plan, const Variant& variant);
 
 /// Returns a JSON value as it is shown in tables: strings lose their quotation marks, and a rule becomes its label.
 std::string valueText(const std::string& key, const std::string& json);

@@ -163,21 +163,6 @@ struct RateSearch {
 
 }  // namespace
 
-const ParameterInfo* compare::exchangeRateParameter(const std::string& protocol)
-{
-    const ProtocolInfo* info = findProtocol(protocol);
-    if (info == nullptr || !info->exchanges) {
-        return nullptr;
-    }
-    for (const char* key : {"probability", "tau", "period", "density"}) {
-        const auto found = std::ranges::find(info->parameters, key, &ParameterInfo::key);
-        if (found != info->parameters.end()) {
-            return &*found;
-        }
-    }
-    return nullptr;
-}
-
 double compare::stepLimit(const Scenario& scenario, const DatasetPtr& data)
 {
     const StopSpec& stop = scenario.stop;
@@ -209,7 +194,7 @@ void compare::preferLeastTraffic(Scenario& scenario)
 
 std::string exchangeRateKey(const std::string& protocol)
 {
-    const ParameterInfo* rate = compare::exchangeRateParameter(protocol);
+    const ParameterInfo* rate = exchangeRateParameter(protocol);
     return rate != nullptr ? "protocol." + rate->key : "";
 }
 

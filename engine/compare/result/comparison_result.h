@@ -94,8 +94,9 @@ struct ComparisonResult {
     bool ranksByTime = false;
     /// If each of several protocols runs on each of several networks, these indices into `plan.keys` describe them.
     std::vector<std::size_t> networkKeys;
-    /// The index into `plan.keys` of the only key that is varied, if its values are numbers.
-    std::optional<std::size_t> sweptKey;
+    /// The only key that is varied, if its values are numbers. With a larger model there always is one: the first
+    /// varied number, or else the model size.
+    std::optional<std::string> sweptKey;
     LocalizedText verdict;                   ///< It gives a factor only if there is a winner.
     LocalizedText explanation;               ///< A sentence that adds to the verdict. It may be empty.
     std::vector<std::size_t> ranking;        ///< The variants that compete, the best first.

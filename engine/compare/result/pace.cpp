@@ -3,14 +3,13 @@
 
 #include "engine/compare/plan/larger_model.h"
 #include "engine/compare/plan/planning.h"
-#include "engine/compare/plan/varied_keys.h"
+#include "engine/compare/result/sweep.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/key_labels.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace gossip::compare {
@@ -36,49 +35,15 @@ struct PaceTotals {
     }
 };
 
-/// Returns true if the variants of \p plan have several values for `plan.keys[key]`, and all of them are numbers.
-bool isVariedNumber(const ComparisonPlan& plan, std::size_t key)
-{
-    std::set<std::string> values;
-    for (const Variant& variant : plan.variants) {
-        values.insert(variant.values[key]);
-    }
-    values.erase("");
-    const auto isNumber = [](const std::string& json) { return Json::parse(json).is_number(); };
-    return values.size() > 1 && std::ranges::all_of(values, isNumber);
-}
-
-std::string paceAxisKey(const ComparisonPlan& plan)
-{
-    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (!isRunSizeKey(plan, plan.keys[i]) && isVariedNumber(plan, i)) {
-            return plan.keys[i];
-        }
-    }
-    return kModelSizeKey;
-}
-
-/// Returns the number that \p variant has for \p key, if it has one.
-std::optional<double> numberOfVariant(const ComparisonPlan& plan, const Variant& variant, const std::string& key)
-{
-    const auto index = std::size_t(std::ranges::find(plan.keys, key) - plan.keys.begin());
-    if (index == plan.keys.size()) {
-        return plan.scenario.scenario().network.modelMb;  // Only this setting is an axis without being varied.
-    }
-    if (variant.values[index].empty()) {
-        return std::nullopt;
-    }
-    return Json::parse(variant.values[index]).get<double>();
-}
-
 /// Returns a part of the verdict, such as "12 % of the time with GoSGD (needs 3.2 Gbit/s)".
-LocalizedText waitingText(const VariantResult& variant, const LocalizedText& name)
+LocalizedText waitingText(const VariantResult& variant)
 {
     const std::string idle = formatCompactPercent(variant.waitedShare->mean);
     if (!variant.pace.neededMbps) {
-        return {GOSSIP_TEXT("%1 of the time with %2"), {idle, name}};
+        return {GOSSIP_TEXT("%1 of the time with %2"), {idle, variant.line}};
     }
-    return {GOSSIP_TEXT("%1 of the time with %2 (needs %3)"), {idle, name, formatBandwidth(*variant.pace.neededMbps)}};
+    return {GOSSIP_TEXT("%1 of the time with %2 (needs %3)"),
+            {idle, variant.line, formatBandwidth(*variant.pace.neededMbps)}};
 }
 
 /// Latency and packet loss limit a connection whatever its link, so the bandwidth that \p variant needs may not help.
@@ -131,32 +96,12 @@ Pace measurePace(const ComparisonPlan& plan, const std::vector<const TrialResult
     return pace;
 }
 
-PaceAxis paceAxisOf(const ComparisonResult& result)
-{
-    PaceAxis axis{.key = paceAxisKey(result.plan), .values = {}, .series = {}};
-    // A name has only the values in which the variants differ.
-    ComparisonPlan withoutKey = result.plan;
-    const auto index = std::size_t(std::ranges::find(withoutKey.keys, axis.key) - withoutKey.keys.begin());
-    for (Variant& variant : withoutKey.variants) {
-        axis.values.push_back(numberOfVariant(result.plan, variant, axis.key));
-        if (index < variant.values.size()) {
-            variant.values[index].clear();
-        }
-    }
-    for (const Variant& variant : withoutKey.variants) {
-        axis.series.push_back(variantName(withoutKey, variant));
-    }
-    return axis;
-}
-
 void addPaceVerdict(ComparisonResult& result)
 {
-    const PaceAxis axis = paceAxisOf(result);
-    std::vector<std::size_t> shown;
-    for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        const VariantResult& variant = result.variants[i];
-        if (variant.waitedShare && axis.values[i] && findProtocol(variant.variant.protocol)->exchanges) {
-            shown.push_back(i);
+    std::vector<const VariantResult*> shown;
+    for (const VariantResult& variant : result.variants) {
+        if (variant.waitedShare && result.sweptValueOf(variant) && findProtocol(variant.variant.protocol)->exchanges) {
+            shown.push_back(&variant);
         }
     }
     if (shown.empty()) {
@@ -164,21 +109,21 @@ void addPaceVerdict(ComparisonResult& result)
         return;
     }
     // Among variants that wait equally long, the one that needs more bandwidth is worse off.
-    const auto burdenOf = [&result](std::size_t i) {
-        return std::pair(result.variants[i].waitedShare->mean, result.variants[i].pace.neededMbps);
+    const auto burdenOf = [](const VariantResult* variant) {
+        return std::pair(variant->waitedShare->mean, variant->pace.neededMbps);
     };
-    const std::size_t worst = std::ranges::max(shown, {}, burdenOf);
-    std::erase_if(shown, [&](std::size_t i) { return i == worst || axis.values[i] != axis.values[worst]; });
-    const LocalizedText most = waitingText(result.variants[worst], axis.series[worst]);
-    LocalizedText waiting{GOSSIP_TEXT("Workers wait %1."), {most}};
+    const VariantResult* worst = std::ranges::max(shown, {}, burdenOf);
+    std::erase_if(shown, [&](const VariantResult* variant) {
+        return variant == worst || result.sweptValueOf(*variant) != result.sweptValueOf(*worst);
+    });
+    LocalizedText waiting{GOSSIP_TEXT("Workers wait %1."), {waitingText(*worst)}};
     if (!shown.empty()) {
-        const std::size_t best = std::ranges::min(shown, {}, burdenOf);
-        waiting = {GOSSIP_TEXT("Workers wait %1 and %2."),
-                   {waitingText(result.variants[best], axis.series[best]), most}};
+        const VariantResult* best = std::ranges::min(shown, {}, burdenOf);
+        waiting = {GOSSIP_TEXT("Workers wait %1 and %2."), {waitingText(*best), waitingText(*worst)}};
     }
-    const LocalizedText value = valueLabel(axis.key, canonicalJson(*axis.values[worst]));
-    result.verdict = {GOSSIP_TEXT("%1 — %2"), {LocalizedText{"%1 %2", {keyLabel(axis.key), value}}, waiting}};
-    addConnectionLimitNote(result, result.variants[worst]);
+    const LocalizedText condition{"%1 %2", {keyLabel(*result.sweptKey), sweptValueLabel(result, *worst)}};
+    result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, waiting}};
+    addConnectionLimitNote(result, *worst);
 }
 
 std::string formatBandwidth(double mbps)

@@ -3,8 +3,6 @@
 
 #include "engine/compare/result/comparison_result.h"
 
-#include <cstddef>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,15 +12,7 @@ namespace gossip::compare {
 /// Returns the pace of \p variant from its ended runs \p rows. Adds a warning to it if they completed few exchanges.
 Pace measurePace(const ComparisonPlan& plan, const std::vector<const TrialResult*>& rows, VariantResult& variant);
 
-/// The setting against which the variants are drawn: the first number that is varied, or else the model size.
-struct PaceAxis {
-    std::string key;
-    std::vector<std::optional<double>> values;  ///< By variant; nullopt if the setting has no effect on it.
-    std::vector<LocalizedText> series;          ///< By variant: its name without this setting.
-};
-PaceAxis paceAxisOf(const ComparisonResult& result);
-
-/// Sets the verdict of \p result: how long the workers wait and what bandwidth they need, at the value of the PaceAxis
+/// Sets the verdict of \p result: how long the workers wait and what bandwidth they need, at the value of the swept key
 /// at which they wait most. Adds a note if one TCP connection cannot use that bandwidth.
 void addPaceVerdict(ComparisonResult& result);
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/result/sweep.h"
 
+#include "engine/compare/plan/larger_model.h"
 #include "engine/core/json/json_document.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
+#include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
 #include <algorithm>
@@ -36,44 +38,71 @@ const VariantResult* leastBandwidthOf(const ComparisonResult& result, const std:
     return std::ranges::min(reaching, {}, [&](const VariantResult* variant) { return *result.sweptValueOf(*variant); });
 }
 
+/// A value that merely goes with a protocol or a name, such as the text of a rule, is not varied.
+bool isVariedWithinALine(const ComparisonPlan& plan, std::size_t key)
+{
+    return std::ranges::any_of(plan.variants, [&](const Variant& variant) {
+        return std::ranges::any_of(plan.variants, [&](const Variant& other) {
+            const bool isSameLine = other.protocol == variant.protocol && other.name == variant.name;
+            return isSameLine && other.values[key] != variant.values[key];
+        });
+    });
+}
+
+/// Returns true if all values of `plan.keys[key]` are numbers that the user chose, not a traffic budget.
+bool hasChosenNumbers(const ComparisonPlan& plan, std::size_t key)
+{
+    return std::ranges::all_of(plan.variants, [key](const Variant& variant) {
+        const std::string& json = variant.values[key];
+        return variant.trafficBudget == 0.0 && (json.empty() || Json::parse(json).is_number());
+    });
+}
+
+/// Returns the value of the swept key as JSON. It is empty if \p variant has no use for that key.
+std::string sweptJsonOf(const ComparisonResult& result, const VariantResult& variant)
+{
+    const std::vector<std::string>& keys = result.plan.keys;
+    const auto found = std::ranges::find(keys, *result.sweptKey);
+    if (found == keys.end()) {
+        return fieldValue(result.plan.scenario.scenario(), *result.sweptKey);
+    }
+    return variant.variant.values[std::size_t(found - keys.begin())];
+}
+
 }  // namespace
 
-std::optional<std::size_t> compare::sweptKeyOf(const ComparisonPlan& plan)
+std::optional<std::string> compare::sweptKeyOf(const ComparisonPlan& plan)
 {
-    std::vector<std::size_t> varied;
+    std::size_t variedCount = 0;
+    std::optional<std::string> firstNumber;
     for (std::size_t key = 0; key < plan.keys.size(); ++key) {
-        // A value that merely goes with a protocol or a name, such as the text of a rule, is not varied.
-        const auto hasOtherValueInSameLine = [&](const Variant& variant) {
-            return std::ranges::any_of(plan.variants, [&](const Variant& other) {
-                return other.protocol == variant.protocol && other.name == variant.name &&
-                       other.values[key] != variant.values[key];
-            });
-        };
-        if (std::ranges::any_of(plan.variants, hasOtherValueInSameLine)) {
-            varied.push_back(key);
+        if (isRunSizeKey(plan, plan.keys[key]) || !isVariedWithinALine(plan, key)) {
+            continue;
+        }
+        ++variedCount;
+        if (!firstNumber && hasChosenNumbers(plan, key)) {
+            firstNumber = plan.keys[key];
         }
     }
-    if (varied.size() != 1) {
-        return std::nullopt;
+    if (plan.hasLargerModel) {
+        return firstNumber.value_or(kModelSizeKey);
     }
-    const auto isNumberOrUnset = [&](const Variant& variant) {
-        const std::string& json = variant.values[varied.front()];
-        return variant.trafficBudget == 0.0 && (json.empty() || Json::parse(json).is_number());
-    };
-    if (!std::ranges::all_of(plan.variants, isNumberOrUnset)) {
-        return std::nullopt;
-    }
-    return varied.front();
+    return variedCount == 1 ? firstNumber : std::nullopt;
+}
+
+LocalizedText compare::sweptValueLabel(const ComparisonResult& result, const VariantResult& variant)
+{
+    return valueLabel(*result.sweptKey, sweptJsonOf(result, variant));
 }
 
 std::optional<double> ComparisonResult::sweptValueOf(const VariantResult& variant) const
 {
-    const std::string& json = variant.variant.values[*sweptKey];
+    const std::string json = sweptJsonOf(*this, variant);
     if (json.empty()) {
         return std::nullopt;
     }
     const auto value = Json::parse(json).get<double>();
-    const bool isUnlimited = plan.keys[*sweptKey] == kBandwidthKey && value == 0.0;
+    const bool isUnlimited = sweptKey == kBandwidthKey && value == 0.0;
     return isUnlimited ? HUGE_VAL : value;
 }
 
@@ -95,14 +124,13 @@ std::vector<std::vector<std::size_t>> ComparisonResult::lines() const
 
 void compare::adviseOnBandwidth(ComparisonResult& result)
 {
-    if (!result.sweptKey || result.plan.keys[*result.sweptKey] != kBandwidthKey || !result.ranksByTime) {
+    if (result.sweptKey != kBandwidthKey || !result.ranksByTime) {
         return;
     }
     std::vector<LocalizedText> needs;
     for (const std::vector<std::size_t>& line : result.lines()) {
         if (const VariantResult* least = leastBandwidthOf(result, line)) {
-            const LocalizedText bandwidth = valueLabel(kBandwidthKey, least->variant.values[*result.sweptKey]);
-            needs.push_back({GOSSIP_TEXT("%1 for %2"), {bandwidth, least->line}});
+            needs.push_back({GOSSIP_TEXT("%1 for %2"), {sweptValueLabel(result, *least), least->line}});
         }
     }
     if (needs.empty()) {

@@ -4,12 +4,13 @@
 #include "engine/compare/result/comparison_result.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 namespace gossip {
 
 std::optional<LocalizedText> exchangeRateLabel(const Trial& run)
 {
-    const ParameterInfo* parameter = compare::exchangeRateParameter(run.protocol);
+    const ParameterInfo* parameter = exchangeRateParameter(run.protocol);
     if (parameter == nullptr || !run.tuned.exchangeRate) {
         return std::nullopt;
     }

@@ -2,6 +2,7 @@
 #include "engine/compare/search/search_space.h"
 
 #include "engine/compare/plan/planning.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/effective_settings.h"
 
 #include <algorithm>

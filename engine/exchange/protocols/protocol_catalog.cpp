@@ -136,6 +136,21 @@ bool isReliable(Delivery delivery, const ProtocolSpec& spec)
     return delivery == Delivery::reliable;
 }
 
+const ParameterInfo* exchangeRateParameter(const std::string& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    if (info == nullptr || !info->exchanges) {
+        return nullptr;
+    }
+    for (const char* key : {"probability", "tau", "period", "density"}) {
+        const auto found = std::ranges::find(info->parameters, key, &ParameterInfo::key);
+        if (found != info->parameters.end()) {
+            return &*found;
+        }
+    }
+    return nullptr;
+}
+
 bool isGossip(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);

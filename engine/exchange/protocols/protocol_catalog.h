@@ -66,6 +66,9 @@ bool isReliable(Delivery delivery, const ProtocolSpec& spec);
 /// Returns true if the protocol's workers exchange models directly, without a server and without waiting for
 /// each other in every round.
 bool isGossip(const std::string& protocol);
+/// Returns the parameter that sets how much \p protocol exchanges, or null if it has none. It is a period in steps if
+/// it is an integer, and otherwise a probability or a density.
+const ParameterInfo* exchangeRateParameter(const std::string& protocol);
 
 /// The mean traffic of one step of one worker.
 struct ExpectedTraffic {

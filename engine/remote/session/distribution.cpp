@@ -202,12 +202,9 @@ Scenario withForecastCollective(Scenario scenario, const DatasetPtr& dataset)
     if (collective == parameters.end() || !bytes || scenario.network.latencyMs == 0.0) {
         return scenario;
     }
-    double stepsPerAverage = 1.0;
-    for (const char* period : {"tau", "period"}) {
-        if (parameters.contains(period)) {
-            stepsPerAverage = parameters.at(period);
-        }
-    }
+    const ParameterInfo* rate = exchangeRateParameter(scenario.protocol.id);
+    const bool hasPeriod = rate != nullptr && rate->integer;
+    const double stepsPerAverage = hasPeriod ? parameters.at(rate->key) : 1.0;
     Scenario running = scenario;
     adaptToProtocol(running);
     const RunConstants run = runConstantsOf(running, std::size_t(*bytes) / sizeof(float));
