@@ -3,6 +3,7 @@
 //
 //   1. Tune the point at the starting rate: move to the best neighboring setting until none is better.
 //   2. Tune the other points likewise, beginning with the values of a tuned one. Each tuned point gets its result runs.
+//      The lower rates take turns, and end with the first that is too low, because runs that miss the target cost most.
 //   3. Give the points that come close to the best one more tuning seeds.
 //   4. Choose the point with the least traffic among those that are about as good as the best.
 //   5. If the best or the chosen point lies at an end of the rates tried, add the next rate and go back to 2.
@@ -37,7 +38,6 @@ constexpr double kMaxBlockedShare = 0.5;
 /// A setting with its tuning runs.
 struct TriedSetting {
     TunedValues values;
-    bool hadCutoff = false;
     std::vector<const TrialResult*> rows = {};
     SettingScore score = {};  ///< Of the first kSeedsPerSetting runs, which all settings have.
 };
@@ -52,6 +52,8 @@ struct SearchedPoint {
     {
         return *std::ranges::min_element(tried, &SettingScore::beats, &TriedSetting::score);
     }
+    /// Returns true if any run of the best setting has reached the target.
+    [[nodiscard]] bool reachesTarget() const { return !tried.empty() && best().score.standing.timeToTargetS; }
 };
 
 using Rungs = std::vector<std::size_t>;
@@ -100,7 +102,7 @@ private:
         }
         auto setting = std::ranges::find(point.tried, run.tuned, &TriedSetting::values);
         if (setting == point.tried.end()) {
-            setting = point.tried.insert(setting, {.values = run.tuned, .hadCutoff = run.cutoffS.has_value()});
+            setting = point.tried.insert(setting, {.values = run.tuned});
         }
         setting->rows.push_back(&row);
     }
@@ -116,10 +118,14 @@ private:
             if (rung == m_space.startRung) {
                 continue;
             }
-            if (isStartTuned) {
-                areAllTuned &= tunePoint(rung);
-            } else {
+            const bool isNewLowerRate = rung > m_space.startRung && m_points[rung].tried.empty();
+            const bool hasItsTurn = isNewLowerRate ? areAllTuned : isStartTuned;
+            if (!hasItsTurn) {
                 expectRunsOf(rung);
+            } else if (isNewLowerRate && isRateTooLow(rung - 1)) {
+                m_lastRung = rung - 1;
+            } else {
+                areAllTuned &= tunePoint(rung);
             }
         }
         if (!areAllTuned) {
@@ -185,12 +191,29 @@ private:
         return m_space.isFrequency && m_points[rung].best().score.blockedShare > kMaxBlockedShare;
     }
 
+    /// Returns true if the tuned point \p rung never reaches the target, and one with a higher rate is clearly better.
+    [[nodiscard]] bool isRateTooLow(std::size_t rung) const
+    {
+        const SettingScore& own = m_points[rung].best().score;
+        if (m_plan.firstScenario.stop.targetAccuracy == 0.0 || m_points[rung].reachesTarget()) {
+            return false;
+        }
+        return std::ranges::any_of(std::span(m_points).first(rung), [&own](const SearchedPoint& higher) {
+            if (higher.tried.empty()) {
+                return false;
+            }
+            const SettingScore& other = higher.best().score;
+            return other.beats(own) && !own.isWithin(kContenderMargin, other);
+        });
+    }
+
     /// Returns false for a point whose rate is not what happens, because its links are full or its runs end before the
-    /// first exchange, and for one that is far slower than another.
+    /// first exchange, and for one that does not reach the target in time, although another does.
     [[nodiscard]] bool isWorthShowing(std::size_t rung) const
     {
         const TriedSetting& best = m_points[rung].best();
-        const bool isHopeless = best.hadCutoff && !best.score.standing.timeToTargetS;
+        const bool isHopeless =
+            !m_points[rung].reachesTarget() && std::ranges::any_of(m_points, &SearchedPoint::reachesTarget);
         return !fillsLinks(rung) && best.score.bytes > 0.0 && !isHopeless;
     }
 
