@@ -259,9 +259,9 @@ Section comparisonResultsSection(const ComparisonResult& result, const std::vect
 }
 
 /// Appends what a manager needs besides the headline. It fits on the first page.
-void addSearchResult(Blocks& blocks, const ComparisonResult& result)
+void addSearchResult(Blocks& blocks, const ComparisonResult& result, std::size_t modelParameters)
 {
-    blocks.emplace_back(assumptionsTable(result));
+    blocks.emplace_back(assumptionsTable(result, modelParameters));
     blocks.emplace_back(FigureRow{{searchFigure(result)}});
     blocks.emplace_back(recommendationTable(result));
     addParagraph(blocks, Paragraph::Kind::note, result.notes);
@@ -333,12 +333,13 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     addParagraph(blocks, Paragraph::Kind::headline, result.headline());
     const Section limitations = limitationsSection({.scenario = scenario,
                                                     .run = run ? &*run : nullptr,
-                                                    .seeds = std::max(1, featured.runs),
+                                                    .seeds = featured.runs,
                                                     .settings = plan.hasLargerModel ? 1 : result.variants.size(),
                                                     .isSynthetic = isSynthetic(scenario)});
     if (plan.searches) {
-        addSearchResult(blocks, result);
+        addSearchResult(blocks, result, run ? run->summary.modelParameters : 0);
         addSection(blocks, limitations);  // A manager should read them, and has no use for the settings.
+        addSection(blocks, protocolsSection(result));
     } else {
         blocks.emplace_back(Description{scenario.description});
         addSection(blocks, comparisonResultsSection(result, faults));

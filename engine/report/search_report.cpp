@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/search_report.h"
 
+#include "engine/compare/result/verdict.h"
 #include "engine/core/text/format.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_parts.h"
 #include "engine/report/report_format.h"
 #include "engine/scenario/key_labels.h"
+#include "engine/scenario/measured_network.h"
 
 #include <algorithm>
 
@@ -60,14 +63,15 @@ std::vector<std::size_t> variantsByAdvice(const ComparisonResult& result)
 LocalizedText searchFootnote(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
-    LocalizedText note{scenario.clock == Clock::simulated
-                           ? GOSSIP_TEXT("Simulated. Means over seeds that the tuning did not see: %1.")
-                           : GOSSIP_TEXT("Means over seeds that the tuning did not see: %1."),
-                       {std::to_string(result.plan.seeds.size())}};
-    if (result.ranksByTime && scenario.stop.targetAccuracy > 0.0) {
-        note = {GOSSIP_TEXT("%1 Runs end when they reach the target on the test data."), {note}};
+    const LocalizedText means{scenario.clock == Clock::simulated
+                                  ? GOSSIP_TEXT("Simulated. Means of %1 runs that the tuning did not see.")
+                                  : GOSSIP_TEXT("Means of %1 runs that the tuning did not see."),
+                              {std::to_string(result.plan.seeds.size())}};
+    if (!result.ranksByTime) {
+        return means;
     }
-    return note;
+    return {GOSSIP_TEXT("%1 The target of %2 is the %3 of the workers’ own models on test data."),
+            {means, searchTarget(result), compare::qualityName(result)}};
 }
 
 std::optional<LocalizedText> secondsToTargetCell(const VariantResult& variant)
@@ -127,7 +131,10 @@ Table recommendationTable(const ComparisonResult& result)
     }
     addColumn(measureTitle(result), [&result](const VariantResult& variant) -> std::optional<LocalizedText> {
         const std::optional<Estimate>& quality = result.qualityOf(variant);
-        if (!quality) {
+        // The score of a run that was ended at the target says nothing about how good its model could become.
+        const bool wasEndedEarly =
+            result.ranksByTime && result.plan.firstScenario.stop.targetAccuracy > 0.0 && variant.timeToKeptTargetS();
+        if (!quality || wasEndedEarly) {
             return std::nullopt;
         }
         return verbatim(formatQuality(quality->mean, result.quality()));
@@ -136,30 +143,44 @@ Table recommendationTable(const ComparisonResult& result)
     return table;
 }
 
-Table assumptionsTable(const ComparisonResult& result)
+Table assumptionsTable(const ComparisonResult& result, std::size_t modelParameters)
 {
     const Scenario& scenario = result.plan.firstScenario;
     Table table{.title = {GOSSIP_TEXT("What this assumes"), {}}, .columns = {}, .rows = {{}}};
     const auto add = [&](const std::string& key, LocalizedText title, double value) {
         if (std::ranges::count(result.plan.keys, key) == 0) {
             table.columns.push_back({.title = std::move(title)});
-            table.rows.front().cells.push_back(valueLabel(key, formatSignificant(value, 6)));
+            table.rows.front().cells.push_back(valueLabel(key, formatSignificant(value, 5)));
         }
     };
     const auto addAsLabeled = [&add](const std::string& key, double value) { add(key, keyLabel(key), value); };
     const NetworkSpec& network = scenario.network;
     addAsLabeled("workers.count", scenario.workers.count);
-    add("network.latency_ms", {GOSSIP_TEXT("Round trip"), {}}, 2.0 * network.latencyMs);
-    add("network.packet_loss", {GOSSIP_TEXT("Packet loss each way"), {}}, network.packetLoss);
+    const MeasuredNetwork measured = measuredNetworkOf(scenario);
+    add("network.latency_ms", {GOSSIP_TEXT("Round trip"), {}}, measured.roundTripMs);
+    add("network.packet_loss", {GOSSIP_TEXT("Ping loss"), {}}, measured.pingLoss);
     addAsLabeled("network.bandwidth_mbps", network.bandwidthMbps);
     addAsLabeled("workers.step_ms", scenario.workers.stepMs);
     if (network.loss > 0.0) {
         addAsLabeled("network.loss", network.loss);
     }
-    if (network.modelMb > 0.0) {
-        addAsLabeled("network.model_mb", network.modelMb);
+    const auto isOfModel = [](const std::string& key) { return key.starts_with("model"); };
+    if (modelParameters > 0 && std::ranges::none_of(result.plan.keys, isOfModel)) {
+        table.columns.push_back({.title = {GOSSIP_TEXT("Model size"), {}}});
+        table.rows.front().cells.push_back(verbatim(formatBytes(double(sizeof(float) * modelParameters))));
     }
     return table;
+}
+
+Section protocolsSection(const ComparisonResult& result)
+{
+    Section section{{GOSSIP_TEXT("Protocols"), {}}, {}};
+    for (const std::string& id : result.plan.protocols) {
+        const ProtocolInfo& protocol = *findProtocol(id);
+        const LocalizedText heading{GOSSIP_TEXT("%1:"), {translatable(protocol.label)}};
+        addParagraph(section.blocks, Paragraph::Kind::listItem, {heading, {protocol.help, {}}});
+    }
+    return section;
 }
 
 }  // namespace gossip::report

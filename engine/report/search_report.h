@@ -15,6 +15,10 @@ LineFigure searchFigure(const ComparisonResult& result);
 Table recommendationTable(const ComparisonResult& result);
 
 /// Returns the network and the step time on which the result rests, apart from those that the variants differ in.
-Table assumptionsTable(const ComparisonResult& result);
+/// \param modelParameters  The size of the model, or 0 if no run has told it yet.
+Table assumptionsTable(const ComparisonResult& result, std::size_t modelParameters);
+
+/// Explains each compared protocol to a reader who has only the report.
+Section protocolsSection(const ComparisonResult& result);
 
 }  // namespace gossip::report

@@ -107,7 +107,8 @@ Table settingsTable(const ReproductionInfo& reproduction)
     for (const FieldInfo& field : scenarioFields()) {
         // The protocol's parameters and the varied settings are added below.
         const bool isListedLater = field.path.starts_with("protocol.") || wasVaried(reproduction, field.path);
-        if (!isListedLater && isWorthReporting(scenario, field)) {
+        const bool isOfOneRunOnly = reproduction.isComparison && field.path == "seed";
+        if (!isListedLater && !isOfOneRunOnly && isWorthReporting(scenario, field)) {
             table.rows.push_back({{{field.label, {}}, settingValueOf(reproduction, field.path), verbatim(field.path)}});
         }
     }
@@ -322,10 +323,12 @@ Section limitationsSection(const LimitationsInput& input)
     if (score && score->interval && scenario.stop.targetAccuracy == 0.0) {
         add(GOSSIP_TEXT("Test set size."), describeSampleSize(*score, input.seeds));
     }
-    add(GOSSIP_TEXT("Run-to-run variance."), describeSeedCount(input.seeds));
+    if (input.seeds > 0) {
+        add(GOSSIP_TEXT("Run-to-run variance."), describeSeedCount(input.seeds));
+    }
     if (input.settings > 1) {
         add(GOSSIP_TEXT("Selection bias."),
-            {GOSSIP_TEXT("The best of %1 settings is partly lucky and will probably do a little worse with other "
+            {GOSSIP_TEXT("The best of %1 variants is partly lucky and will probably do a little worse with other "
                          "seeds. A better setting may lie between or beyond the values tried."),
              {std::to_string(input.settings)}});
     }

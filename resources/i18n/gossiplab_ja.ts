@@ -2422,10 +2422,6 @@
         <translation>選定による偏り：</translation>
     </message>
     <message>
-        <source>The best of %1 settings is partly lucky and will probably do a little worse with other seeds. A better setting may lie between or beyond the values tried.</source>
-        <translation>%1通りから選んだ最良値には偶然が含まれ、別のシードではやや悪化する見込みです。試した値の間や範囲外に、より良い設定がある可能性もあります。</translation>
-    </message>
-    <message>
         <source>The data are synthetic. Real data are usually harder.</source>
         <translation>合成データによる結果です。実際のデータでは、一般に判定がより難しくなります。</translation>
     </message>
@@ -6982,10 +6978,6 @@
         <translation>Gossip Lab ガイド付きデモの配布資料</translation>
     </message>
     <message>
-        <source>After every step, each worker sends the largest values of its update to all peers, and relays nothing. No worker waits, which pays off on slow links and with stragglers. It ignores the topology, and suits tens of workers, not thousands.</source>
-        <translation>各PCが毎ステップ、更新のうち大きい値をほかの全PCへ直接送り、中継はしません。待ち合わせがないため、遅い回線や低速PCがある場合に有利です。トポロジーは使いません。数十台までに向き、数千台には向きません。</translation>
-    </message>
-    <message>
         <source>time to %1</source>
         <translation>%1への到達時間</translation>
     </message>
@@ -7546,10 +7538,6 @@
         <translation>%1に到達する設定はありません。%2</translation>
     </message>
     <message>
-        <source>It ties with %1 in %2 runs, and sends less.</source>
-        <translation>%2回の試行では「%1」と優劣がつきませんが、通信量はより少なく済みます。</translation>
-    </message>
-    <message>
         <source>Its lead over %1 is too close to call in %2 runs.</source>
         <translation>「%1」との差は小さく、%2回の試行では優劣がつきません。</translation>
     </message>
@@ -7658,18 +7646,6 @@
         <translation>%1（%3回中%2回到達）</translation>
     </message>
     <message>
-        <source>Simulated. Means over seeds that the tuning did not see: %1.</source>
-        <translation>シミュレーションの結果です。調整に使っていないシードによる%1回の試行の平均です。</translation>
-    </message>
-    <message>
-        <source>Means over seeds that the tuning did not see: %1.</source>
-        <translation>調整に使っていないシードによる%1回の試行の平均です。</translation>
-    </message>
-    <message>
-        <source>%1 Runs end when they reach the target on the test data.</source>
-        <translation>%1各実行は、テストデータで目標に到達した時点で終了します。</translation>
-    </message>
-    <message>
         <source>Traffic to %1</source>
         <translation>%1到達の通信量</translation>
     </message>
@@ -7684,10 +7660,6 @@
     <message>
         <source>What this assumes</source>
         <translation>前提条件</translation>
-    </message>
-    <message>
-        <source>Packet loss each way</source>
-        <translation>パケット損失（片道）</translation>
     </message>
     <message>
         <source>No model of this size was run. The times follow from the assumed step time and network.</source>
@@ -7756,6 +7728,38 @@
     <message>
         <source>↙ faster, with less traffic</source>
         <translation>↙ 速く、通信量が少ない</translation>
+    </message>
+    <message>
+        <source>If traffic does not matter, use %1: it sends %2, and has a lead that may be luck.</source>
+        <translation>通信量が問題にならない場合は「%1」を使ってください。通信量は%2で、成績は上回っていますが、その差は偶然の可能性があります。</translation>
+    </message>
+    <message>
+        <source>After every step, each worker sends the largest values of its update to all peers, and relays nothing. The density is the share that it sends. No worker waits, which pays off on slow links and with stragglers. It ignores the topology, and suits tens of workers, not thousands.</source>
+        <translation>各PCが毎ステップ、更新のうち大きい値をほかの全PCへ直接送り、中継はしません。送る値の割合が密度です。待ち合わせがないため、遅い回線や低速PCがある場合に有利です。トポロジーは使いません。数十台までに向き、数千台には向きません。</translation>
+    </message>
+    <message>
+        <source>Simulated. Means of %1 runs that the tuning did not see.</source>
+        <translation>シミュレーションの結果です。調整に使っていない%1回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>Means of %1 runs that the tuning did not see.</source>
+        <translation>調整に使っていない%1回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>%1 The target of %2 is the %3 of the workers’ own models on test data.</source>
+        <translation>%1目標の%2は、各ワーカーのモデルのテストデータでの%3です。</translation>
+    </message>
+    <message>
+        <source>Protocols</source>
+        <translation>プロトコル</translation>
+    </message>
+    <message>
+        <source>The best of %1 variants is partly lucky and will probably do a little worse with other seeds. A better setting may lie between or beyond the values tried.</source>
+        <translation>%1通りから選んだ最良値には偶然が含まれ、別のシードではやや悪化する見込みです。試した値の間や範囲外に、より良い設定がある可能性もあります。</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
     </message>
 </context>
 <context>

@@ -86,6 +86,19 @@ int columnToStretch(const report::Table& table)
     return std::max(0, int(firstNumber - table.columns.begin()) - 1);
 }
 
+/// Fills the width of \p view, and keeps the texts of neighboring columns apart.
+void spreadColumns(QTableWidget& view, const report::Table& table)
+{
+    constexpr Px kGap(20);
+    const int stretched = columnToStretch(table);
+    for (int column = 0; column < stretched; ++column) {
+        view.horizontalHeader()->setSectionResizeMode(column, QHeaderView::Fixed);
+        view.resizeColumnToContents(column);
+        view.setColumnWidth(column, view.columnWidth(column) + kGap.rounded());
+    }
+    view.horizontalHeader()->setSectionResizeMode(stretched, QHeaderView::Stretch);
+}
+
 }  // namespace
 
 BlockView::BlockView(Style style, report::Blocks blocks) : m_style(style), m_column(new QVBoxLayout(this))
@@ -211,7 +224,7 @@ void BlockView::add(const report::Table& table)
     int visibleRows = view->rowCount();
     if (m_style == Style::page) {
         visibleRows = std::min(visibleRows, kMaxRowsOnPage);
-        view->horizontalHeader()->setSectionResizeMode(columnToStretch(table), QHeaderView::Stretch);
+        spreadColumns(*view, table);
     }
     view->ensurePolished();
     view->setFixedHeight(view->horizontalHeader()->sizeHint().height() + visibleRows * kBlockRowHeight.rounded() + 2);

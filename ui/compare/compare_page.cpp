@@ -140,7 +140,7 @@ void ComparePage::start()
 /// The Lab keeps its runs, its rival and its clock if the comparison was made from the settings that it still has.
 void ComparePage::tryInLab()
 {
-    const Settings settings = settingsOfPoint(*m_shown, m_view->selectedMarker());
+    const Settings settings = settingsForRace(*m_shown, m_view->selectedMarker());
     const Result<ScenarioDocument> compared = m_shown->plan.scenario.with(settings);
     if (!compared) {
         Q_EMIT m_session.failed(engineText(compared.error()));
@@ -254,7 +254,7 @@ void ComparePage::refreshBar()
     m_stop->setEnabled(comparison.phase() != ComparisonController::Phase::stopping);
     m_resume->setVisible(m_session.canResume());
     m_try->setVisible(m_shown && m_shown->plan.searches);
-    m_try->setEnabled(m_shown && !settingsOfPoint(*m_shown, m_view->selectedMarker()).empty());
+    m_try->setEnabled(m_shown && !settingsForRace(*m_shown, m_view->selectedMarker()).empty());
     m_export->setEnabled(m_session.canExport());
     m_activity->setText(activityText());
     m_progress->setFixedWidth(kCompareProgressWidth.rounded());

@@ -71,15 +71,9 @@ Result<Scenario> compare::variantScenario(const ScenarioDocument& document, cons
     return scenario;
 }
 
-Json compare::trialValues(const ComparisonPlan& plan, const Trial& run)
+Json compare::tunedValuesByKey(const Trial& run)
 {
-    Json values{{"protocol.id", run.protocol}};
-    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        const std::string& value = plan.variants[run.variant].values[i];
-        if (!value.empty()) {
-            values[plan.keys[i]] = Json::parse(value);
-        }
-    }
+    Json values = Json::object();
     if (run.tuned.exchangeRate) {
         values[exchangeRateKey(run.protocol)] = Json::parse(canonicalJson(*run.tuned.exchangeRate));
     }
@@ -89,6 +83,19 @@ Json compare::trialValues(const ComparisonPlan& plan, const Trial& run)
     if (run.tuned.learningRate) {
         values[kLearningRateKey] = *run.tuned.learningRate;
     }
+    return values;
+}
+
+Json compare::trialValues(const ComparisonPlan& plan, const Trial& run)
+{
+    Json values{{"protocol.id", run.protocol}};
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const std::string& value = plan.variants[run.variant].values[i];
+        if (!value.empty()) {
+            values[plan.keys[i]] = Json::parse(value);
+        }
+    }
+    values.update(tunedValuesByKey(run));
     return values;
 }
 

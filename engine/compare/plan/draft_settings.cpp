@@ -184,7 +184,7 @@ Result<void> checkEffects(PlanDraft& draft)
     const std::set<std::string> variedKeys = keysSetByVariants(draft.variants);
     GOSSIP_TRY(refuseReplacedSettings(draft, variedKeys));
     const std::vector<UnusedSetting> unusedByAll = draft.notes.findUnused(scenarios);
-    if (draft.original) {
+    if (draft.original && !draft.plan.searches) {  // A search tunes each protocol anew.
         draft.notes.findReplacedTuning(*draft.original, scenarios);
     }
     // The variants of a stored plan are settled. Refusing or dropping a value now would part the plan from its runs.

@@ -29,6 +29,9 @@ Result<Scenario> variantScenario(const ScenarioDocument& document, const Json& v
 /// Returns the values by key that the variant and the search give \p run, beginning with `protocol.id`.
 Json trialValues(const ComparisonPlan& plan, const Trial& run);
 
+/// Returns the part of trialValues() that a search has chosen.
+Json tunedValuesByKey(const Trial& run);
+
 /// Returns a run of `plan.variants[variant]` with the first seed, and without a name or tuned values.
 Trial untunedTrial(const ComparisonPlan& plan, std::size_t variant);
 

@@ -131,9 +131,13 @@ struct ComparisonResult {
 /// whose predictions are unreadable gets a warning and no score.
 ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::string& folder);
 
-/// Returns the settings ("key=value") that give the Lab's scenario the protocol and tuned values of a point
+/// Returns the settings ("key=value") that give the compared scenario the protocol and tuned values of a point
 /// (Marker::item), or of the overall recommendation if \p item is -1. Empty if there is none yet.
 Settings settingsOfPoint(const ComparisonResult& result, int item);
+
+/// Like settingsOfPoint(), but fair to any rival in the Lab: each compared protocol gets its own recommended values,
+/// and the others keep theirs.
+Settings settingsForRace(const ComparisonResult& result, int item);
 
 /// Returns the tuned exchange rate of \p run in short form, such as "p = 10 %".
 std::optional<LocalizedText> exchangeRateLabel(const Trial& run);

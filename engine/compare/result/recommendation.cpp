@@ -71,13 +71,16 @@ LocalizedText adviceToUse(const ComparisonResult& result, const VariantResult& c
     return advice;
 }
 
-LocalizedText tieExplanation(const ComparisonResult& result, const VariantResult& chosen, const VariantResult& rival)
+/// \param tied  The rivals that tie with the leader. There must be one.
+LocalizedText tieExplanation(const ComparisonResult& result, std::size_t chosen, const std::vector<std::size_t>& tied)
 {
-    const std::string seeds = std::to_string(result.plan.seeds.size());
-    if (rankedTraffic(result, chosen) < rankedTraffic(result, rival)) {
-        return {GOSSIP_TEXT("It ties with %1 in %2 runs, and sends less."), {rival.series, seeds}};
+    if (chosen == *result.leader) {
+        return {GOSSIP_TEXT("Its lead over %1 is too close to call in %2 runs."),
+                {result.variants[tied.front()].series, std::to_string(result.plan.seeds.size())}};
     }
-    return {GOSSIP_TEXT("Its lead over %1 is too close to call in %2 runs."), {rival.series, seeds}};
+    const VariantResult& leader = result.variants[*result.leader];
+    return {GOSSIP_TEXT("If traffic does not matter, use %1: it sends %2, and has a lead that may be luck."),
+            {leader.series, formatBytes(rankedTraffic(result, leader))}};
 }
 
 /// Says what the highest exchange rate of a variant would gain, if that is not the recommended one.
@@ -118,8 +121,7 @@ Recommendation recommendationOf(const ComparisonResult& result, const std::vecto
     const std::size_t chosen = variantToUse(result, tied);
     Recommendation recommendation{.variant = chosen, .headline = adviceToUse(result, result.variants[chosen])};
     if (!tied.empty()) {
-        const std::size_t rival = chosen == *result.leader ? tied.front() : *result.leader;
-        recommendation.explanation = tieExplanation(result, result.variants[chosen], result.variants[rival]);
+        recommendation.explanation = tieExplanation(result, chosen, tied);
         return recommendation;
     }
     for (const std::size_t variant : result.ranking) {

@@ -8,6 +8,32 @@
 
 namespace gossip {
 
+namespace {
+
+/// Returns the point that \p item stands for in settingsOfPoint(), or null.
+const VariantResult* pointOfItem(const ComparisonResult& result, int item)
+{
+    if (item == -1 && result.recommended) {
+        return &result.variants[*result.recommended];
+    }
+    if (item >= 0 && item < std::ssize(result.points)) {
+        return &result.points[std::size_t(item)];
+    }
+    return nullptr;
+}
+
+/// Adds the tuned values of \p run to \p values, in such a way that they apply only to its protocol.
+void addAsOverrides(Json& values, const Trial& run)
+{
+    const Json tuned = compare::tunedValuesByKey(run);
+    for (const auto& [key, value] : tuned.items()) {
+        const std::string name = key.substr(key.find('.') + 1);
+        values["protocol_overrides." + run.protocol + "." + name] = value;
+    }
+}
+
+}  // namespace
+
 std::optional<LocalizedText> exchangeRateLabel(const Trial& run)
 {
     const ParameterInfo* parameter = exchangeRateParameter(run.protocol);
@@ -45,18 +71,29 @@ std::optional<LocalizedText> tunedValuesLabel(const Trial& run)
 
 Settings settingsOfPoint(const ComparisonResult& result, int item)
 {
-    const VariantResult* point = nullptr;
-    if (item == -1 && result.recommended) {
-        point = &result.variants[*result.recommended];
-    } else if (item >= 0 && item < std::ssize(result.points)) {
-        point = &result.points[std::size_t(item)];
-    }
+    const VariantResult* point = pointOfItem(result, item);
     if (point == nullptr) {
         return {};
     }
     Settings settings = compare::settingsOf(compare::trialValues(result.plan, point->firstRun));
     settings.front() = "protocol.id=" + point->variant.protocol;  // Without its quotes, it is easier to type.
     return settings;
+}
+
+Settings settingsForRace(const ComparisonResult& result, int item)
+{
+    const VariantResult* point = pointOfItem(result, item);
+    if (point == nullptr) {
+        return {};
+    }
+    Json values = compare::trialValues(result.plan, compare::untunedTrial(result.plan, point->firstRun.variant));
+    for (const VariantResult& rival : result.variants) {
+        if (rival.variant.protocol != point->variant.protocol) {
+            addAsOverrides(values, rival.firstRun);
+        }
+    }
+    addAsOverrides(values, point->firstRun);
+    return compare::settingsOf(values);
 }
 
 }  // namespace gossip

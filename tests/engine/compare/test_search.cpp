@@ -28,11 +28,13 @@ private Q_SLOTS:
     void theRangeWidensAtBothEnds();
     void tuningNeverSeesTheSeedsOfTheResults();
     void hopelessRunsAreCutOffAndHopelessPointsLeftOut();
+    void lowerRatesEndWithTheFirstThatIsTooLow();
     void aRateThatFullLinksSkipIsLeftOut();
     void aLostTargetDoesNotCount();
     void ifNothingReachesTheTargetQualityDecides();
     void averagingHasNoLearningRate();
     void aTieGoesToLessTraffic();
+    void rivalsInTheLabKeepTheirOwnValues();
     void pointsAppearAsTheyFinish();
     void oneVariedNumberIsTheHorizontalAxis();
     void aRaceHasABand();
@@ -252,6 +254,19 @@ void TestSearch::hopelessRunsAreCutOffAndHopelessPointsLeftOut()
     }
 }
 
+void TestSearch::lowerRatesEndWithTheFirstThatIsTooLow()
+{
+    // These times are too close to the limit for a cutoff.
+    const InventedComparison search(searchOf({"gosgd"}), worldOf({{1, 40}, {0.3, 50}}));
+    QCOMPARE(ratesOfPoints(search.result()), (std::set{0.3, 1.0}));
+    for (const Trial& run : search.outcome.plan.runs) {
+        QVERIFY(run.tuned.exchangeRate >= 0.1);
+    }
+
+    // On a slow link, it is the higher rates that miss the target.
+    QCOMPARE(recommendedRate(InventedComparison(searchOf({"local-sgd"}), worldOf({{100, 40}})).result()), 100.0);
+}
+
 void TestSearch::aRateThatFullLinksSkipIsLeftOut()
 {
     // The link carries the pushes of this probability, and more are always a little faster.
@@ -322,7 +337,12 @@ void TestSearch::aTieGoesToLessTraffic()
     };
     const ComparisonResult tie = searchWithDelay(1.0, 4.0);
     QVERIFY(tie.verdict.str().starts_with("Use GoSGD: it reaches 90 % in 11"));
-    QCOMPARE(tie.explanation.str(), std::string("It ties with All-reduce SGD in 3 runs, and sends less."));
+    QCOMPARE(tie.explanation.str(),
+             std::string(
+                 "If traffic does not matter, use All-reduce SGD: it sends 10.0 MB, and has a lead that may be luck."));
+    const report::Table table = report::variantTable(tie);
+    QVERIFY(table.rows.at(0).isBold && !table.rows.at(1).isBold);
+    QCOMPARE(std::ranges::count(table.header(), "Accuracy", &LocalizedText::str), 0);
     QVERIFY(!tie.hasWinner);
 
     const ComparisonResult farBehind = searchWithDelay(4.0, 8.0);
@@ -331,6 +351,29 @@ void TestSearch::aTieGoesToLessTraffic()
 
     const ComparisonResult clear = searchWithDelay(1.0, 0.01);
     QVERIFY(clear.hasWinner && clear.verdict.str().starts_with("Use All-reduce SGD"));
+}
+
+void TestSearch::rivalsInTheLabKeepTheirOwnValues()
+{
+    const World world = [](const Trial& run) {
+        if (run.protocol == "allreduce") {
+            return Fate{.timeS = 20.0 * penalty(run.tuned.learningRate, 0.8)};
+        }
+        return Fate{.timeS = 5.0 * penalty(run.tuned.learningRate, 0.2) * penalty(run.tuned.exchangeRate, 0.3)};
+    };
+    ComparisonRequest request = searchOf({"allreduce", "gosgd"}, {"protocol_overrides.easgd.learning_rate=0.03",
+                                                                  "protocol_overrides.allreduce.learning_rate=0.4"});
+    const ScenarioDocument lab =
+        *request.scenario.with(settingsForRace(InventedComparison(request, world).result(), -1));
+    QCOMPARE(lab.scenario().protocol.parameters.at("probability"), 0.3);
+    QCOMPARE(lab.scenario().training.learningRate, 0.2);
+    QCOMPARE(lab.with({"protocol.id=allreduce"})->scenario().training.learningRate, 0.8);
+    QCOMPARE(lab.with({"protocol.id=easgd"})->scenario().training.learningRate, 0.03);
+    QCOMPARE(lab.with({"protocol.id=isolated"})->scenario().training.learningRate, 0.1);
+
+    // A second search does not complain that the first has replaced the scenario's tuning.
+    request.original = std::exchange(request.scenario, lab);
+    QVERIFY(planComparison(request)->notes.empty());
 }
 
 void TestSearch::pointsAppearAsTheyFinish()

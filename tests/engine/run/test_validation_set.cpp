@@ -56,6 +56,7 @@ private Q_SLOTS:
     void withoutAValidationSetThereIsNoBestModel();
     void islandsAreJudgedByTheirOwnModels();
     void aResumedRunKeepsItsBestModel();
+    void testingOnlyAtTheEndChangesNoValidationScore();
 
 private:
     [[nodiscard]] std::string path(const char* name) const
@@ -152,6 +153,25 @@ void TestValidationSet::aResumedRunKeepsItsBestModel()
     QVERIFY(!contentOf(path("run/best.onnx")).isEmpty());
     QVERIFY(contentOf(path("run/best.onnx")) == contentOf(path("whole/best.onnx")));
     QCOMPARE(contentOf(path("run/metrics.csv")), contentOf(path("whole/metrics.csv")));
+}
+
+void TestValidationSet::testingOnlyAtTheEndChangesNoValidationScore()
+{
+    const DatasetPtr data = validatedStripes(&Dataset::test);
+    finishedRun(data, {}, "full");
+    const auto brief = Run::start(scenarioFrom(kQuickRun), data, {.folder = path("brief"), .testsOnlyAtEnd = true});
+    QVERIFY(brief);
+    (*brief)->wait();
+
+    const std::vector<Record> expected = readRunFolder(path("full"))->records;
+    const std::vector<Record> records = readRunFolder(path("brief"))->records;
+    QCOMPARE(records.size(), expected.size());
+    for (std::size_t i = 0; i < records.size(); ++i) {
+        QVERIFY(records[i].metrics.validationScore);
+        QCOMPARE(records[i].metrics.validationScore, expected[i].metrics.validationScore);
+        QCOMPARE(records[i].metrics.testAccuracy.has_value(), i + 1 == records.size());
+    }
+    QCOMPARE(records.back().metrics.testAccuracy, expected.back().metrics.testAccuracy);
 }
 
 QTEST_GUILESS_MAIN(TestValidationSet)

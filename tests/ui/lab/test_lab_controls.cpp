@@ -104,7 +104,12 @@ private Q_SLOTS:
         page.show();
         user::click(page, "My network…");
         const QDialog& dialog = *page.findChild<QDialog*>();
-        user::control<QLineEdit>(dialog, "Round trip").setText("60");
+        user::control<QLineEdit>(dialog, "Round trip").setText("61,204");
+        user::click(dialog, "Apply");
+        QVERIFY(user::visibleText(dialog).contains("(you entered 61,204)"));
+        QTRY_VERIFY(dialog.height() >= dialog.heightForWidth(dialog.width()));
+
+        user::control<QLineEdit>(dialog, "Round trip").setText("60 ms");
         user::control<QLineEdit>(dialog, "Ping loss").setText("120");
         user::click(dialog, "Apply");
         QVERIFY(dialog.isVisible());

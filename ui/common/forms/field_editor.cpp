@@ -68,6 +68,13 @@ QString displayUnitOf(const FieldInfo& field)
     return field.isPercent ? QStringLiteral("%") : engineText(field.unit);
 }
 
+/// Removes the field's own unit from the end of \p text, as in "61.2 ms".
+QString withoutUnit(const QString& text, const FieldInfo& field)
+{
+    const QString unit = displayUnitOf(field);
+    return text.endsWith(unit) ? text.chopped(unit.size()) : text;
+}
+
 QString editableTextOf(const FieldInfo& field, const std::string& json)
 {
     if (field.isList()) {
@@ -318,7 +325,7 @@ void FieldEditor::commitNumber(const QString& text)
         Q_EMIT edited(m_field.path, text.toStdString());
         return;
     }
-    const std::optional<double> typed = parseTypedNumber(QString(text).remove(u'%'));
+    const std::optional<double> typed = parseTypedNumber(withoutUnit(text, m_field));
     const double number = typed.value_or(0.0) / displayScaleOf(m_field);
     const bool isInteger = m_field.type == FieldInfo::Type::integer;
     const bool isInRange = number >= m_field.minimum && number <= m_field.maximum;

@@ -11,15 +11,19 @@
 #include "ui/lab/session/lab_settings.h"
 
 #include <QDialogButtonBox>
+#include <QEvent>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace gossip::ui {
 
 namespace {
 
 constexpr Px kNetworkDialogWidth(680);
+constexpr double kMaxRoundTripMs = 10000.0;  // More is a typing error, such as the decimal comma in 61,204.
 constexpr double kMinEnteredStepMs = 0.1;
 constexpr int kShownNetworkDigits = 5;  // With more, the ping loss would show how its conversion was rounded.
 
@@ -36,7 +40,7 @@ FieldInfo roundTripField()
 {
     FieldInfo field = rewordedKey("network.latency_ms", QT_TRANSLATE_NOOP("engine", "Round trip"),
                                   QT_TRANSLATE_NOOP("engine", "The average time that ping prints."));
-    field.maximum *= 2.0;
+    field.maximum = kMaxRoundTripMs;
     return field;
 }
 
@@ -130,6 +134,15 @@ void NetworkDialog::addButtons()
     connect(buttons, &QDialogButtonBox::accepted, this, &NetworkDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout()->addWidget(buttons);
+}
+
+/// Qt does not enlarge a window for wrapped text, so the second line of an error would be cut off.
+bool NetworkDialog::event(QEvent* event)
+{
+    if (event->type() == QEvent::LayoutRequest) {
+        resize(width(), std::max(height(), heightForWidth(width())));
+    }
+    return QDialog::event(event);
 }
 
 void NetworkDialog::accept()

@@ -25,6 +25,9 @@ public:
 
     void accept() override;  ///< Keeps the dialog open, and says why, if a value is impossible.
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
     FieldEditor* addField(const FieldInfo& field, double value);
     void addButtons();

@@ -430,7 +430,8 @@ ProtocolEntry updateGossipEntry()
         {.id = "update-gossip",
          .label = GOSSIP_TEXT("Update gossip"),
          .help = GOSSIP_TEXT("After every step, each worker sends the largest values of its update to all peers, and "
-                             "relays nothing. No worker waits, which pays off on slow links and with stragglers. It "
+                             "relays nothing. The density is the share that it sends. "
+                             "No worker waits, which pays off on slow links and with stragglers. It "
                              "ignores the topology, and suits tens of workers, not thousands."),
          .source = "after Zhu et al. 2021, Demers et al. 1987",
          .followsTopology = false,
