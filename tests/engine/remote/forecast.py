@@ -177,14 +177,32 @@ def draw(results, path):
     figure.savefig(path, dpi=90)
 
 
+def check_advice(folder):
+    """Runs the two fastest recommendations of the search in `folder` over real TCP, with its seeds and on its links."""
+    result = json.loads(subprocess.run([lan.PROGRAM, "compare", folder, "--json"], check=True, stdout=subprocess.PIPE).stdout)
+    scenario = json.loads((folder / "scenario.json").read_text())
+    seeds = json.loads((folder / "experiment.json").read_text())["seeds"]
+    print("| | Seconds to target, forecast | real | kB to target, forecast | real |\n|---|--:|--:|--:|--:|")
+    for row in sorted(result["variants"], key=lambda row: row["time_to_target_s"] or math.inf)[:2]:
+        runs = list(real_runs(scenario, [[*row["settings"], f"seed={seed}"] for seed in seeds]))
+        seconds = statistics.mean(run["time_to_target_s"] or run["final"]["time_s"] for run in runs)
+        sent_bytes = statistics.mean(run["bytes_to_target"] or run["final"]["bytes_sent"] for run in runs)
+        print(f"| {', '.join(row['settings'])} | {row['time_to_target_s']:.1f} | {seconds:.1f} | "
+              f"{row['bytes_to_target'] / 1e3:.0f} | {sent_bytes / 1e3:.0f} |", flush=True)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the results and the chart")
     parser.add_argument("--only", choices=CONDITIONS, help="measures one condition, and draws no chart")
+    parser.add_argument("--advice", action="store_true", help="checks the finished search that OUT holds instead")
     arguments = parser.parse_args()
     lan.enter_own_network()
     if not lan.HAS_NAMESPACES:
         raise SystemExit("This needs the right to make network namespaces.")
+    if arguments.advice:
+        check_advice(arguments.out)
+        return
     arguments.out.mkdir(parents=True, exist_ok=True)
     results = {}
     for name in [arguments.only] if arguments.only else CONDITIONS:
