@@ -16,36 +16,12 @@ NEVER_WAITS_COLOR, WAITS_COLOR, NO_WINNER_COLOR = "#bcd9f5", "#f8d3a8", "#e9e9e9
 
 SCENARIO = json.loads(Path(__file__).with_name("which-protocol.json").read_text())
 PROTOCOLS = ["gosgd", "update-gossip", "allreduce", "local-sgd", "diloco", "sparse-broadcast", "easgd", "downpour"]
-STRAGGLER = ["workers.speed=[0.25,1,1,1,1,1,1,1]"]
-DATA = {"IID": ["evaluation.every_s=0.05"],
+DATA = {"IID": ["evaluation.every_s=0.05", "stop.seconds=5"],
         "non-IID": ["evaluation.every_s=0.1", 'dataset.partition={"kind":"dirichlet","alpha":0.1}']}
-LINKS = {**{f"{latency} ms": [f"network.latency_ms={latency}"] for latency in (1, 30, 100)},
-         "30 ms, 1 % packet loss": ["network.latency_ms=30", "network.packet_loss=0.01"]}
-WORKERS = {"": [], ", straggler": STRAGGLER}
-
-SEARCH_STARTS = {"allreduce": {"learning_rate": 0.2},
-                 "local-sgd": {"learning_rate": 0.1, "tau": 18},
-                 "diloco": {**SCENARIO["protocol_overrides"]["diloco"], "tau": 18},
-                 "sparse-broadcast": {"learning_rate": 0.4, "density": 0.1}}
-# Gossip sends about 50 MB with these parameters. Its rivals may send as much as serves them.
-EQUAL_TIME_PROTOCOLS = {"update-gossip": {"density": 0.035}, "gosgd-rr": {"probability": 0.32}, **{name: {} for name in SEARCH_STARTS}}
-EQUAL_TIME = ["stop.epochs=0", "stop.seconds=3.3", "training.nesterov=true", "dataset.test_limit=2000",
-              "dataset.split.validation_share=0.02", "evaluation.every_s=5", "evaluation.samples=10", "evaluation.goal=0",
-              "protocol_overrides=" + json.dumps(SEARCH_STARTS)]
-WAN = ["network.latency_ms=30", "network.bandwidth_mbps=100"]
-IID = ['dataset.partition={"kind":"iid"}']
-# Sparse broadcast does better if it waits for a cut to end.
-TIMEOUTS = [f"protocol_overrides.{name}.timeout_s=0.15" for name in ("allreduce", "local-sgd", "diloco")]
-CONDITIONS = {
-    "non-IID, fast network": [],
-    "non-IID, 30 ms": WAN,
-    "non-IID, 100 ms": [*WAN, "network.latency_ms=100"],
-    "non-IID, straggler": STRAGGLER,
-    "non-IID, 30 ms, 1 % packet loss": [*WAN, "network.packet_loss=0.01"],
-    "non-IID, 30 ms, cut in two for 1 s": [*WAN, 'faults=[{"at_s":1,"for_s":1,"kind":"partition","groups":[[0,1,2,3]]}]', *TIMEOUTS],
-    "IID, 30 ms": WAN + IID,
-    "IID, straggler": STRAGGLER + IID,
-}
+SITUATIONS = {"1 ms": ["network.latency_ms=1"],
+              "1 ms, straggler": ["network.latency_ms=1", "workers.speed=[0.25,1,1,1,1,1,1,1]"],
+              "100 ms": ["network.latency_ms=100"],
+              "30 ms, 1 % packet loss": ["network.latency_ms=30", "network.packet_loss=0.01"]}
 
 
 def winner(result):
@@ -100,40 +76,30 @@ def draw_cell(panel, x, y, result):
 def draw(rows, path):
     import matplotlib.pyplot as plt
     from matplotlib.patches import Patch
-    figure, panels = plt.subplots(1, 2, figsize=(15, 4), sharey=True, layout="constrained")
-    for panel, suffix, title in zip(panels, WORKERS, ["Equal workers", "One worker at a quarter of the speed"]):
-        panel.set(title=title, xlabel="Latency", xlim=(-0.5, len(LINKS) - 0.5), ylim=(-0.5, 1.5), frame_on=False)
-        panel.set_xticks(range(len(LINKS)), [link.replace(", ", "\n") for link in LINKS])
-        panel.set_yticks(range(len(DATA)), list(DATA))
-        for x, link in enumerate(LINKS):
-            for y, data in enumerate(DATA):
-                draw_cell(panel, x, y, rows[f"{data}, {link}{suffix}"])
+    figure, panel = plt.subplots(figsize=(10, 4), layout="constrained")
+    panel.set(title="Time to 75 %", xlim=(-0.5, len(SITUATIONS) - 0.5), ylim=(-0.5, len(DATA) - 0.5), frame_on=False)
+    panel.set_xticks(range(len(SITUATIONS)), list(SITUATIONS))
+    panel.set_yticks(range(len(DATA)), list(DATA))
+    for x, situation in enumerate(SITUATIONS):
+        for y, data in enumerate(DATA):
+            draw_cell(panel, x, y, rows[f"{data}, {situation}"])
     keys = {NEVER_WAITS_COLOR: "The winner never waits", WAITS_COLOR: "The winner waits", NO_WINNER_COLOR: "No clear winner"}
-    figure.legend(handles=[Patch(color=color, label=label) for color, label in keys.items()], loc="outside lower center", ncols=3,
-                  frameon=False)
+    panel.legend(handles=[Patch(color=color, label=label) for color, label in keys.items()], loc="upper center",
+                 bbox_to_anchor=(0.5, -0.1), ncols=3, frameon=False)
     figure.savefig(path, dpi=90)
 
 
 def time_to_target(cli, out):
     rows = {}
     for data, skew in DATA.items():
-        for link, network in LINKS.items():
-            for suffix, speeds in WORKERS.items():
-                folder = out / f"time-to-target-{len(rows)}"
-                result = tune_and_compare(cli, SCENARIO, [*skew, *network, *speeds], {name: {} for name in PROTOCOLS}, folder)
-                rows[f"{data}, {link}{suffix}"] = judge_camps(cli, result, folder)
+        for situation, settings in SITUATIONS.items():
+            folder = out / f"time-to-target-{len(rows)}"
+            result = tune_and_compare(cli, SCENARIO, [*skew, *settings], PROTOCOLS, folder)
+            rows[f"{data}, {situation}"] = judge_camps(cli, result, folder)
     print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.2f} ± {a['time_to_target_s_high'] - seconds(a):.2f}"), True)
     print_table(rows, lambda a: to_target(a, lambda: f"{a['bytes_to_target'] / 1e6:.0f}") + f" ({100 * a['waited_share']:.0f} %)")
     print_table(rows, tuned_settings)
     draw(rows, out / "which-protocol.png")
-
-
-def accuracy_at_equal_time(cli, out):
-    rows = {}
-    for condition, settings in CONDITIONS.items():
-        rows[condition] = tune_and_compare(cli, "uneven-data", EQUAL_TIME + settings, EQUAL_TIME_PROTOCOLS, out / f"equal-time-{len(rows)}")
-    print_table(rows, lambda a: f"{100 * a['score']:.1f} ({a['bytes_sent'] / 1e6:.0f})", True)
-    print_table(rows, tuned_settings)
 
 
 def main():
@@ -142,7 +108,6 @@ def main():
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
     arguments = parser.parse_args()
     time_to_target(arguments.cli, arguments.out)
-    accuracy_at_equal_time(arguments.cli, arguments.out)
 
 
 if __name__ == "__main__":

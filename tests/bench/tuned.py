@@ -7,7 +7,7 @@ import subprocess
 SEEDS = list(range(101, 121))
 TUNED_COLUMNS = ["training.learning_rate", "exchange_rate", "coupling"]
 
-NAMES = {"gosgd": "GoSGD", "gosgd-rr": "Round-robin GoSGD", "update-gossip": "Update gossip", "allreduce": "All-reduce",
+NAMES = {"gosgd": "GoSGD", "update-gossip": "Update gossip", "allreduce": "All-reduce",
          "local-sgd": "Local SGD", "diloco": "DiLoCo", "sparse-broadcast": "Sparse broadcast", "easgd": "EASGD",
          "downpour": "Downpour"}
 
@@ -21,15 +21,15 @@ def compare(cli, comparison, folder):
     return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
 
 
-def best_points(cli, comparison, folder):
-    """Returns each variant's best point of `compare --tune`, with the seeds 1 to 10: the fastest, or else the most accurate.
+def best_points(cli, comparison, folder, seeds=10):
+    """Returns each variant's best point of `compare --tune`, with the seeds 1 to `seeds`: the fastest, or else the most accurate.
 
     The search itself recommends less traffic at up to a tenth more time, which would handicap a protocol in a race.
     """
     def rank(point):
         return -point["reached"], point["time_to_target_s"] or 0, -(point["score"] or 0)
 
-    search = compare(cli, {**comparison, "seeds": list(range(1, 11)), "tune": True}, folder)
+    search = compare(cli, {**comparison, "seeds": list(range(1, seeds + 1)), "tune": True}, folder)
     return [min((point for point in search["points"] if point["variant"] == variant["variant"]), key=rank)
             for variant in search["variants"]]
 
@@ -40,13 +40,9 @@ def values_of(row):
 
 
 def tune_and_compare(cli, scenario, settings, protocols, folder):
-    """Returns the result for SEEDS, with its `comparison`. Each variant has its tuned values.
-
-    `protocols` gives the fixed parameters by protocol id. An exchange rate among them is not tuned, and is returned as None.
-    """
-    variants = [{"set": {"protocol.id": name, **{f"protocol.{key}": value for key, value in fixed.items()}}}
-                for name, fixed in protocols.items()]
-    tuned = best_points(cli, {"scenario": scenario, "set": settings, "variants": variants}, folder / "tuning")
+    """Returns the result for SEEDS, with its `comparison`. Each variant has its tuned values."""
+    variants = [{"set": {"protocol.id": name}} for name in protocols]
+    tuned = best_points(cli, {"scenario": scenario, "set": settings, "variants": variants}, folder / "tuning", seeds=4)
     # Without a validation set, the target is timed on the test data.
     comparison = {"scenario": scenario, "set": [*settings, "dataset.split.validation_share=0"], "seeds": SEEDS,
                   "variants": [{"name": NAMES[row["protocol"]], "set": values_of(row)} for row in tuned]}
