@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/common/sparse_code.h"
 
+#include "engine/core/little_endian.h"
 #include "engine/core/vector_ops.h"
 
 #include <algorithm>
@@ -173,8 +174,8 @@ private:
         std::uint64_t word = 0;
         if (first + sizeof(word) <= m_bytes.size()) {
             std::memcpy(&word, &m_bytes[first], sizeof(word));  // With a constant size, this is a single load.
-        } else if (first < m_bytes.size()) {
-            std::memcpy(&word, &m_bytes[first], m_bytes.size() - first);
+        } else {
+            word = fromLittleEndian(m_bytes, first, sizeof(word));
         }
         return word >> (m_count % 8);
     }
