@@ -5,7 +5,9 @@
 #include "cli/common/output.h"
 #include "cli/common/prompt.h"
 #include "cli/common/signals.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/remote/transport/address.h"
+#include "engine/scenario/command_line.h"
 
 namespace gossip::cli {
 namespace {
@@ -32,6 +34,23 @@ std::string coarseStateText(const ClusterNodeStatus& node, const std::string& le
         return node.stateText().str();
     }
     return "Connected";
+}
+
+/// Says how to go on without the sites that hold up the study. It is empty if there are none.
+std::string goingOnAdvice(const NodeStatus& status)
+{
+    const std::vector<std::string> sites = status.sitesHoldingUp();
+    if (sites.empty()) {
+        return {};
+    }
+    std::string command = "gossiplab-cli study " + shellQuoted(status.approvedFolder) + " --resume";
+    for (const std::string& site : sites) {
+        command += " --without " + shellQuoted(site);
+    }
+    if (status.port != kClusterPort) {
+        command += " --port " + std::to_string(status.port);
+    }
+    return "To go on without " + commaSeparated(sites) + ", press Ctrl-C and run: " + command;
 }
 
 /// Returns true for a setting that says how a site's data are read. The shares of the split belong to the recipe.
@@ -66,6 +85,8 @@ NodeStatus WatchedNode::report()
     const bool hasHeardLeader = status.isConnected && status.nodes.front().isConnected();
     if (hasHeardLeader) {
         reportNodes(status);
+        printIfNew("holding up", "", goingOnAdvice(status));
+        printIfNew("left out", "The study goes on without ", commaSeparated(status.leftOut));
     }
     return status;
 }
@@ -85,10 +106,13 @@ void WatchedNode::reportConnection(const NodeStatus& status)
 void WatchedNode::reportNodes(const NodeStatus& status)
 {
     for (const ClusterNodeStatus& node : status.nodes) {
-        if (node.name != status.self) {
+        if (node.name != status.self && node.metrics.state != NodeState::connecting) {
             printIfNew("state of " + node.name, node.name + ": ", coarseStateText(node, status.nodes.front().name));
         }
         printIfNew("problem of " + node.name, "", node.metrics.problem.str());
+        if (node.isConnected() && node.keepsDroppingOut()) {
+            printIfNew("dropouts of " + node.name, "", node.detailText().str());
+        }
         // The missing links change with every node that joins, so they are mentioned only once.
         if (!node.unreachable.empty()) {
             printIfNew("links", "", "Some PCs have no direct link to each other. Gossip uses the links that work.");

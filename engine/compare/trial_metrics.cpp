@@ -237,7 +237,8 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     row.hasLostTarget = targetOutcomeOf(summary) == TargetOutcome::lost;
     row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
     for (const RunWarning warning : summary.warnings) {
-        if (warning != RunWarning::notLearned) {
+        // These two are results, which the scores show, and no reasons to doubt a verdict.
+        if (warning != RunWarning::notLearned && warning != RunWarning::forgetting) {
             row.warnings.push_back(describeWarning(warning, scenario, summary));
         }
     }

@@ -156,7 +156,8 @@ DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>&
         {GOSSIP_TEXT("What gossip is for"), {}},
         {{{GOSSIP_TEXT("Shared knowledge."), {}}, demoErrorsText(alone, together)},
          item(GOSSIP_TEXT("No images moved."), GOSSIP_TEXT("The PCs send only what their models have learned.")),
-         item(GOSSIP_TEXT("No server."), GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU.")),
+         item(GOSSIP_TEXT("No server."), GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU. A study "
+                                                     "still needs its leading PC, and waits for it to come back.")),
          {{GOSSIP_TEXT("No waiting."), {}}, raceHeadline(races.withLoss)}}};
     summary.lists[1] = {
         {GOSSIP_TEXT("What it is not for"), {}},

@@ -278,6 +278,7 @@ std::vector<Remedy> remediesFor(RunWarning warning, const Scenario& scenario, co
     case RunWarning::classOrder:
     case RunWarning::undelivered:
     case RunWarning::partialAveraging:
+    case RunWarning::forgetting:
     case RunWarning::ruleWithoutEffect:
         break;  // These need other data, another network or another rule, not other training settings.
     }

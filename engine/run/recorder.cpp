@@ -59,20 +59,6 @@ double nextMultiple(double nowS, double everyS)
     return rounded(count * everyS);
 }
 
-/// Returns the workers of the first of the largest islands, as indices into GroupSnapshot::living.
-std::vector<std::size_t> indicesOfLargestIsland(const GroupSnapshot& snapshot)
-{
-    if (snapshot.islands.empty()) {
-        return {};
-    }
-    const auto sizeOf = [](const std::vector<int>& island) { return island.size(); };
-    std::vector<std::size_t> indices;
-    for (const int worker : *std::ranges::max_element(snapshot.islands, {}, sizeOf)) {
-        indices.push_back(std::size_t(std::ranges::lower_bound(snapshot.living, worker) - snapshot.living.begin()));
-    }
-    return indices;
-}
-
 /// A scheduler job that processes one chunk of an evaluation and then queues itself again, so that the workers' steps
 /// get their turn. If rendering or other programs make the evaluation fall behind, it processes several chunks in a
 /// row.
@@ -279,6 +265,10 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
     } else if (remote) {
         estimateFromSketches(*remote, pending.record);
     }
+    // Other PCs may have exited by the final record, which is no loss.
+    if (m_net && !pending.isFinal()) {
+        m_lastComplete.update(snapshot);
+    }
     const bool hasModelToScore = m_net && (!snapshot.living.empty() || finalOutput);
     if (scope != Scope::none && hasModelToScore) {
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
@@ -289,6 +279,9 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
         }
         if (finalOutput) {
             pending.output = planModel(ModelChoice::kOutput, std::move(*finalOutput), pending);
+            if (const auto kept = m_lastComplete.beforeLoss()) {
+                pending.beforeLoss = planModel(ModelChoice::kOutput, kept->parameters, pending);
+            }
         }
         launch(pending.job, evaluationIntervalS(m_scenario, snapshot.metrics, m_lastCostS));
     }
@@ -331,13 +324,12 @@ Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, Pen
 /// Plans the evaluation of the output model as it would be if the run ended now.
 void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
-    const std::vector<std::size_t> largest = indicesOfLargestIsland(snapshot);
-    if (largest.empty()) {  // On the live clock, all workers may have restarted since the islands were computed.
+    if (snapshot.islands
+            .empty()) {  // On the live clock, all workers may have restarted since the islands were computed.
         return;
     }
     const bool isAlone = m_group.isLocalOnlyTraining();
-    const bool isOnServer = snapshot.server && !isAlone;
-    FlatArray model = isOnServer ? *snapshot.server : metrics::averageModels(snapshot.scoredModels(), largest);
+    FlatArray model = isAlone ? *snapshot.meanOfLargestIsland() : *snapshot.outputModel();
     if (m_usesValidation && (pending.record.averagedModelAttainable || isAlone)) {
         pending.bestCandidate =
             pending.job->add(model, {.samples = m_scenario.evaluation.samples, .onValidation = true});
@@ -448,6 +440,14 @@ void Recorder::complete(PendingRecord& pending)
         record.metrics.averagedAccuracy = models.output->test.accuracy;
         record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
         record.averagedDecisionMap = job.decisionMap(*pending.output->test);
+    }
+    if (pending.beforeLoss) {
+        const LastCompleteModel::Kept kept = *m_lastComplete.beforeLoss();
+        const Metric metric = m_scenario.evaluation.metric;
+        models.beforeLoss = {.timeS = kept.timeS,
+                             .lostWorkers = kept.lostWorkers,
+                             .score = scoreOf(job.result(*pending.beforeLoss->test), metric),
+                             .finalScore = scoreOf(models.output->test, metric)};
     }
     if (pending.bestCandidate) {
         keepIfBest(job, *pending.bestCandidate);
@@ -569,6 +569,9 @@ void Recorder::serialize(Archive& archive)
     if (archive.isLoading()) {
         const Lock lock(m_bestMutex);
         m_best = kept ? std::make_shared<const BestModel>(std::move(*kept)) : nullptr;
+    }
+    if (archive.optionalSection("last complete model")) {
+        m_lastComplete.serialize(archive, m_group.work().flatSize());
     }
 }
 

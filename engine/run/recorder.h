@@ -4,6 +4,7 @@
 #include "engine/run/clocks/scheduler.h"
 #include "engine/run/evaluation_job.h"
 #include "engine/run/folder/run_folder.h"
+#include "engine/run/last_complete_model.h"
 #include "engine/run/metrics/consensus_rate.h"
 #include "engine/run/metrics/target_tracker.h"
 #include "engine/run/remote_snapshot.h"
@@ -78,6 +79,7 @@ public:
     [[nodiscard]] std::shared_ptr<const BestModel> best() const;
     /// Returns true if the latest validation score was worse than an earlier one.
     [[nodiscard]] bool isPastBest() const;
+    [[nodiscard]] const LastCompleteModel& lastComplete() const { return m_lastComplete; }
     [[nodiscard]] double evaluationCpuSeconds() const { return m_evaluationCpuSeconds; }
 
 private:
@@ -102,6 +104,7 @@ private:
         bool isComplete = true;              ///< See GroupSnapshot::isComplete.
         std::vector<PlannedModel> workers;
         std::optional<PlannedModel> output;
+        std::optional<PlannedModel> beforeLoss;    ///< Only in the final record.
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
 
         [[nodiscard]] bool isFinal() const { return scope == Scope::brief || scope == Scope::whole; }
@@ -147,6 +150,7 @@ private:
     double m_evaluationCpuSeconds = 0.0;
     double m_lastCostS = 0.0;  ///< How long the latest evaluation took on the run's clock.
     FinalModels m_finalModels;
+    LastCompleteModel m_lastComplete;
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
     const bool m_testsOnlyAtEnd;           ///< See RunOptions.

@@ -58,12 +58,14 @@ struct ModelChoice {
     /// The output model: the server's if there is one, and otherwise the average of the largest set of live workers
     /// that can reach each other. For training alone, that is the model of the first live worker.
     static constexpr int kOutput = -1;
-    static constexpr int kBest = -2;  ///< The output model with the best validation score so far.
-    int worker = kOutput;             ///< A worker index, kOutput or kBest.
+    static constexpr int kBest = -2;        ///< The output model with the best validation score so far.
+    static constexpr int kBeforeLoss = -3;  ///< The output model from just before workers were lost.
+    int worker = kOutput;                   ///< A worker index, or one of the constants above.
 };
 
 /// Returns the error for ModelChoice::kBest in a run without a validation set. The test set must not choose a model.
 Error noBestModelError();
+Error noModelBeforeLossError();  ///< For ModelChoice::kBeforeLoss in a run that has none.
 
 /// Returns the indices of the test samples on which every evaluation reports each worker's answer: the first of each
 /// class in the order of evaluation, for at most six evenly spaced classes. They depend only on the data.

@@ -77,6 +77,13 @@ Error noBestModelError()
                              "dataset.split.validation_share, for example to 0.15, and start a new run."));
 }
 
+Error noModelBeforeLossError()
+{
+    return error(
+        GOSSIP_TEXT("This run has no model from before a loss. One is kept only if workers crash or are cut off "
+                    "for good, and others remain."));
+}
+
 void RunModels::setShared(SharedModel shared)
 {
     const Lock lock(m_mutex);
@@ -91,6 +98,13 @@ Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
     }
     if (choice.worker == ModelChoice::kBest) {
         return bestParameters();
+    }
+    if (choice.worker == ModelChoice::kBeforeLoss) {
+        const std::optional<LastCompleteModel::Kept> kept = m_recorder.lastComplete().beforeLoss();
+        if (!kept) {
+            return noModelBeforeLossError();
+        }
+        return kept->parameters;
     }
     if (choice.worker < 0) {
         return outputParameters();
@@ -210,7 +224,7 @@ bool RunModels::isMarkedAsDiverged(ModelChoice choice) const
     if (choice.worker >= 0) {
         return m_group.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged;
     }
-    return choice.worker != ModelChoice::kBest && m_group.allDiverged();
+    return choice.worker == ModelChoice::kOutput && m_group.allDiverged();
 }
 
 Result<TrainedModel> RunModels::trainedModel(ModelChoice choice) const
@@ -246,6 +260,10 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
     model.missingSites.clear();
     if (m_recorder.isPastBest()) {
         GOSSIP_TRY(saveWithScript(withParameters(model, m_recorder.best()->parameters), "best.onnx", folder));
+    }
+    if (models.beforeLoss) {
+        GOSSIP_TRY_ASSIGN(const FlatArray kept, parametersOf({ModelChoice::kBeforeLoss}));
+        GOSSIP_TRY(saveWithScript(withParameters(model, kept), "before-loss.onnx", folder));
     }
     // There may be many local models, so each gets its backbone and its script only when it is exported.
     model.backboneSource = source;

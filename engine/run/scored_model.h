@@ -25,6 +25,7 @@ struct ScoredModel {
 struct FinalModels {
     std::vector<ScoredModel> local;     ///< Before the final averaging, ordered by worker.
     std::optional<ScoredModel> output;  ///< Unset if the workers train alone or no model is left.
+    std::optional<BeforeLoss> beforeLoss = {};
     /// True if the run was stopped, and only the samples and workers of an evaluation during the run were scored.
     bool isBrief = false;
 

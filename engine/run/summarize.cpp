@@ -68,6 +68,10 @@ void addWarnings(const RunSetup& setup, const History& history, const FinalModel
     if (isPartial && setup.scenario.clock != Clock::distributed) {
         summary.warnings.push_back(RunWarning::partialAveraging);
     }
+    constexpr double kMinForgotten = 0.02;  // Scores move by about this much from one evaluation to the next.
+    if (summary.beforeLoss && summary.beforeLoss->score - summary.beforeLoss->finalScore > kMinForgotten) {
+        summary.warnings.push_back(RunWarning::forgetting);
+    }
 }
 
 /// How a run has ended; see the members of Summary with the same names.
@@ -225,6 +229,7 @@ Summary summarize(const RunSetup& setup, const History& history, const FinalMode
         if (!models.output) {
             summary.evaluatedWorker = models.exported()->worker;
         }
+        summary.beforeLoss = models.beforeLoss;
         summary.classes = classScoresOf(models, setup.classNames());
     }
     setOutcome(setup, history, models, summary);

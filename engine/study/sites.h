@@ -25,6 +25,8 @@ public:
     virtual Result<double> train(const Study& study, Training training);
     /// Tests the models. Returns the statistics of the sites on this PC, and writes their scores.
     virtual Result<std::vector<SiteStatistics>> test(const Study& study);
+    /// Returns Study::measuredBytes so far. It is valid after prepare().
+    [[nodiscard]] virtual std::optional<double> measuredBytes() const { return std::nullopt; }
     /// Is called when the study has its verdict. It stores what Review shows, and sets Study::repeat.
     Result<void> keepForReview(Study& study);
     [[nodiscard]] StudyImages examples(const Study& study) const { return chooseExamples(study.data, m_tests); }

@@ -49,7 +49,8 @@ bool StudyData::isConsistent() const
     const bool hasValidFolds = folds == 1 || folds == kStudyFolds;
     const bool hasValidClasses = std::size_t(goodClass.value_or(0)) < classes.size();
     const std::size_t minSites = ownSite ? 2 : 1;
-    const bool hasValidSites = sites.size() >= minSites && std::size_t(ownSite.value_or(0)) < sites.size();
+    const bool hasValidSites =
+        sites.size() + missingSites.size() >= minSites && std::size_t(ownSite.value_or(0)) < sites.size();
     return hasValidFolds && hasValidClasses && hasValidSites && std::ranges::all_of(sites, coversClasses);
 }
 
@@ -122,7 +123,7 @@ bool Study::isConsistent() const
 bool Study::hasArm(StudyArm which) const
 {
     if (which == StudyArm::centralized) {
-        return !data.isOnSeveralNodes();
+        return !hasSites() || !data.isOnSeveralNodes();
     }
     return hasSites();
 }

@@ -64,6 +64,7 @@ struct StudyData {
     std::vector<std::string> classes;
     std::optional<int> goodClass;  ///< An index into `classes`.
     std::vector<SiteCounts> sites;
+    std::vector<std::string> missingSites = {};  ///< The PCs that were asked, and without which the study went on.
     double sourceBytes = 0.0;
     DataWarnings warnings;
 
@@ -143,6 +144,8 @@ struct Study {
     StudyData data;
     /// The traffic of each training that has finished, in the order of study::trainingsOf().
     std::vector<std::optional<double>> bytesSent;
+    /// On several PCs: all that the sites have sent, also between the trainings and for those that were repeated.
+    std::optional<double> measuredBytes;
     double seconds = 0.0;  ///< The real time that it has taken.
 
     /// These are unset until the study is complete. Only those of hasArm() are set then.
@@ -153,7 +156,7 @@ struct Study {
     std::optional<RepeatComparison> repeat;  ///< Only for a study that repeats another one.
 
     [[nodiscard]] const std::optional<StudyArmResult>& arm(StudyArm which) const { return arms[std::size_t(which)]; }
-    /// A single site has only StudyArm::centralized, and a study on several PCs has only the other two.
+    /// A single site has only StudyArm::centralized, and sites on several PCs have only the other two.
     [[nodiscard]] bool hasArm(StudyArm which) const;
     [[nodiscard]] bool isComplete() const { return arm(mainArm()).has_value(); }
     [[nodiscard]] bool isConsistent() const;  ///< True if the lists of a study from an untrusted source fit together.

@@ -17,6 +17,7 @@
 #include <atomic>
 #include <chrono>
 #include <filesystem>
+#include <set>
 
 namespace gossip::study {
 
@@ -150,6 +151,7 @@ private:
             return;
         }
         m_study.bytesSent[index] = *bytesSent;
+        m_study.measuredBytes = m_sites.measuredBytes();
         m_outcome = saveProgress();
     }
 
@@ -181,17 +183,27 @@ Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& opti
     return RemainingTrainings(sites, study, options, save).run();
 }
 
-/// Removes the models that are never exported. With their Gaussians, they would take most of the folder.
+/// Removes the models that are never exported, including those from before a site was left out. With their Gaussians,
+/// they would take most of the folder.
 void removeTestedModels(const Study& study, const std::string& folder)
 {
-    for (const Training training : trainingsOf(study)) {
-        if (training.fold == study.exportedFold()) {
-            continue;
+    const std::size_t askedSites = study.data.sites.size() + study.data.missingSites.size();
+    std::set<std::string> unused;
+    for (const StudyArm arm : kStudyArms) {
+        for (std::size_t site = 0; site < askedSites; ++site) {
+            for (int fold = 0; fold <= kAllData; ++fold) {
+                unused.insert(modelPath(folder, {arm, fold}, site));
+            }
         }
         for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
-            std::error_code ignored;
-            std::filesystem::remove(modelPath(folder, training, site), ignored);
+            if (study.hasArm(arm) && study.data.isOnThisNode(site)) {
+                unused.erase(modelPath(folder, {arm, study.exportedFold()}, site));
+            }
         }
+    }
+    for (const std::string& path : unused) {
+        std::error_code ignored;
+        std::filesystem::remove(path, ignored);
     }
 }
 
@@ -211,9 +223,11 @@ try {
         return writeStudy(*study, options.folder);
     };
     GOSSIP_TRY_ASSIGN(const StudyData data, sites.open(study->scenario));
-    // A new study records its data, and a resumed one must find the same again.
-    if (options.scenario) {
+    // A new study records its data, and a resumed one must find the same again. One that goes on without a site
+    // begins anew, because its scores, thresholds and models must all come from the same sites.
+    if (options.scenario || data.missingSites != study->data.missingSites) {
         study->data = data;
+        study->bytesSent.clear();
     }
     if (data.sites != study->data.sites || data.classes != study->data.classes || data.ownSite != study->data.ownSite) {
         return changedDataError();
@@ -221,6 +235,7 @@ try {
     GOSSIP_TRY(checkSomeSiteIsTested(*study));
     GOSSIP_TRY(trainRemaining(sites, *study, options, save));
     GOSSIP_TRY_ASSIGN(const std::vector<SiteStatistics> statistics, sites.test(*study));
+    study->measuredBytes = sites.measuredBytes();
     if (!conclude(*study, statistics)) {
         return changedDataError();
     }

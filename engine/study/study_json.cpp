@@ -60,6 +60,7 @@ void studyDataFields(JsonArchive& json, StudyData& data)
         entry.field("training_parts", site.trainingParts);
         entry.field("views", site.views);
     });
+    json.optionalField("missing_sites", data.missingSites);
     json.field("source_bytes", data.sourceBytes);
     json.field("to_fix", data.warnings.toFix, localizedTextFields);
     json.field("warnings", data.warnings.general, localizedTextFields);
@@ -153,6 +154,7 @@ void studyFields(JsonArchive& json, Study& study)
     });
     json.optionalField("repeat", study.repeat, repeatFields);
     json.field("bytes_sent", study.bytesSent);
+    json.optionalField("measured_bytes", study.measuredBytes);
 }
 
 }  // namespace

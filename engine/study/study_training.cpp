@@ -215,15 +215,30 @@ std::vector<Training> trainingsOf(const Study& study)
     return all;
 }
 
-double bytesSentBy(const Study& study, StudyArm arm)
+double bytesOfOneTraining(const Study& study)
 {
     const std::vector<Training> all = trainingsOf(study);
     for (std::size_t i = 0; i < std::min(all.size(), study.bytesSent.size()); ++i) {
-        if (all[i].arm == arm && all[i].fold == study.exportedFold()) {
+        if (all[i].arm == StudyArm::gossip && all[i].fold == study.exportedFold()) {
             return study.bytesSent[i].value_or(0.0);
         }
     }
     return 0.0;
+}
+
+double bytesOfWholeStudy(const Study& study)
+{
+    if (study.measuredBytes) {
+        return *study.measuredBytes;
+    }
+    const std::vector<Training> all = trainingsOf(study);
+    double bytes = 0.0;
+    for (std::size_t i = 0; i < std::min(all.size(), study.bytesSent.size()); ++i) {
+        if (all[i].arm == StudyArm::gossip) {
+            bytes += study.bytesSent[i].value_or(0.0);
+        }
+    }
+    return bytes;
 }
 
 Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)

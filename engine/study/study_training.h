@@ -25,8 +25,10 @@ namespace study {
 
 /// Returns the trainings of a study. For each fold, gossip comes first.
 std::vector<Training> trainingsOf(const Study& study);
-/// Returns the traffic of the training of \p arm whose model is exported.
-double bytesSentBy(const Study& study, StudyArm arm);
+/// Returns the traffic of the gossip training whose model is exported.
+double bytesOfOneTraining(const Study& study);
+/// Returns the traffic of the whole study. On one PC, that is the simulated traffic of all its gossip trainings.
+double bytesOfWholeStudy(const Study& study);
 
 /// Returns the scenario for a training of \p arm. In every arm, each site supplies equally many batches, in which it
 /// balances its classes. Centralized training is all-reduce, which computes the same as one PC with all those batches.

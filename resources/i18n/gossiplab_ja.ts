@@ -262,6 +262,14 @@
         <source>1 worker</source>
         <translation>PC 1台</translation>
     </message>
+    <message>
+        <source>%1: ends at %2, after %3 and %4.</source>
+        <translation>%1：%3、通信量%4で、最終%2です。</translation>
+    </message>
+    <message>
+        <source>%1: %2 after %3 and %4; ends at %5.</source>
+        <translation>%1：%3、通信量%4で%2に到達し、最終%5です。</translation>
+    </message>
 </context>
 <context>
     <name>engine</name>
@@ -4946,10 +4954,6 @@
         <translation>共同：</translation>
     </message>
     <message>
-        <source>Each site trains on its own data, and now and then sends its model to another site, which averages it with its own. What one site has learned spreads like gossip, without a central server. In the end, all sites share one model.</source>
-        <translation>各拠点が自拠点のデータで学習しながら、ときどきモデルを他の拠点に送ります。受け取った拠点は、自拠点のモデルと平均します。学んだ内容がうわさ話（ゴシップ）のように広まるため、中央のサーバーは不要です。最後は全拠点が同じモデルを持ちます。</translation>
-    </message>
-    <message>
         <source>Centralized:</source>
         <translation>1か所に集約して学習：</translation>
     </message>
@@ -6606,8 +6610,8 @@
         <translation>テストするには、導入評価をやり直し、単独モデルを他拠点でテストすることに全拠点で同意してください。</translation>
     </message>
     <message>
-        <source>A partner with a modified program may learn about single samples, and so may any partner from two studies that differ by one sample. Take part only with sites that you would trust with the data.</source>
-        <translation>改変したプログラムを使う相手には、個々のサンプルの情報を知られるおそれがあります。また、サンプルが1件だけ異なる2回の導入評価からは、どの相手にも知られるおそれがあります。データを預けてもよいと思える拠点とだけ実施してください。</translation>
+        <source>Partners see a site’s defect counts and miss rate, and may learn about single samples. Take part only with sites that you would trust with the data.</source>
+        <translation>各拠点の不良の件数と見逃し率は相手の拠点に伝わり、個々のサンプルの情報も知られるおそれがあります。データを預けてもよいと思える拠点とだけ実施してください。</translation>
     </message>
     <message>
         <source>Cannot listen on port %1: %2. Close the other program that uses it.</source>
@@ -6846,14 +6850,6 @@
         <translation>%1は導入評価を続けられません。理由はそのPCの画面に表示されています。</translation>
     </message>
     <message>
-        <source>%1 was removed, so the study has ended. The leader can ask for a new one.</source>
-        <translation>%1が削除されたため、導入評価は終了しました。リーダーから改めて依頼できます。</translation>
-    </message>
-    <message>
-        <source>%1 has stopped the study. It goes on here when it is continued there.</source>
-        <translation>%1が導入評価を停止しました。リーダーが再開すると、このPCでも続行します。</translation>
-    </message>
-    <message>
         <source>A study on several PCs trains only the models that Gossip Lab proposes.</source>
         <translation>複数のPCでの導入評価で学習できるのは、Gossip Labが提案するモデルだけです。</translation>
     </message>
@@ -6898,10 +6894,6 @@
         <translation>自拠点のモデルをほかの拠点の不良で、ほかの拠点のモデルを自拠点の不良でテストする</translation>
     </message>
     <message>
-        <source>%1 has too few good parts to take part without showing them. Have at least ten different ones there, and ask again.</source>
-        <translation>%1は良品が少なすぎるため、参加すると個々の良品が推測されてしまいます。異なる良品を10個以上用意して、もう一度依頼してください。</translation>
-    </message>
-    <message>
         <source>%1 is missing or damaged. Reinstall Gossip Lab.</source>
         <translation>%1が見つからないか、壊れています。Gossip Labを再インストールしてください。</translation>
     </message>
@@ -6944,10 +6936,6 @@
     <message>
         <source>No server.</source>
         <translation>サーバーは要りません。</translation>
-    </message>
-    <message>
-        <source>One ordinary PC per factory is enough, without a GPU.</source>
-        <translation>各工場に普通のPCが1台あれば十分です。GPUも不要です。</translation>
     </message>
     <message>
         <source>No waiting.</source>
@@ -7032,18 +7020,6 @@
     <message>
         <source>Update gossip sends to all peers and relays nothing.</source>
         <translation>更新ゴシップは、ほかの全PCへ直接送信し、中継はしません。</translation>
-    </message>
-    <message>
-        <source>sent per training</source>
-        <translation>学習1回の送信量</translation>
-    </message>
-    <message>
-        <source>sent per training; the rows (%1) stay</source>
-        <translation>学習1回の送信量（表%1は送りません）</translation>
-    </message>
-    <message>
-        <source>sent per training; the images (%1) stay</source>
-        <translation>学習1回の送信量（画像%1は除く）</translation>
     </message>
     <message>
         <source>At that threshold, %1 of %2 defects are missed. The intervals, the gains and the verdict rest on a steadier miss rate, the average over 0.5 to 1.5 times the false alarms, which is %3.</source>
@@ -7761,6 +7737,90 @@
         <source>%1:</source>
         <translation>%1：</translation>
     </message>
+    <message>
+        <source>Is connecting</source>
+        <translation>接続しています</translation>
+    </message>
+    <message>
+        <source>%1 has dropped out %2 times during one training, and the study waits for it each time.</source>
+        <translation>%1は1回の学習中に%2回切断されました。導入評価はそのたびに復帰を待ちます。</translation>
+    </message>
+    <message>
+        <source>The study has gone on without this PC. The leader can ask for a new one.</source>
+        <translation>導入評価は、このPCを除いて続行されました。リーダーから改めて依頼できます。</translation>
+    </message>
+    <message>
+        <source>This PC leads no unfinished study.</source>
+        <translation>このPCがリーダーを務める未完了の導入評価はありません。</translation>
+    </message>
+    <message>
+        <source>No other site of this study is called %1.</source>
+        <translation>この導入評価に、%1という相手の拠点はありません。</translation>
+    </message>
+    <message>
+        <source>%1 is not running the study now. It goes on here if it is continued there.</source>
+        <translation>%1は現在、導入評価を実行していません。リーダーが再開すると、このPCでも続行します。</translation>
+    </message>
+    <message>
+        <source>%1 has too few good parts to take part without revealing them. It needs at least ten different ones.</source>
+        <translation>%1は良品が少なすぎるため、参加すると個々の良品が推測されてしまいます。異なる良品を10個以上用意してください。</translation>
+    </message>
+    <message>
+        <source>If a PC fails</source>
+        <translation>PCが停止した場合</translation>
+    </message>
+    <message>
+        <source>The study waits for it. It can go on with fewer partners under this consent, but not without %1.</source>
+        <translation>復帰を待ちます。この同意のまま、拠点を減らして続行することもできます。ただし、%1は欠かせません。</translation>
+    </message>
+    <message>
+        <source>One ordinary PC per factory is enough, without a GPU. A study still needs its leading PC, and waits for it to come back.</source>
+        <translation>各工場に普通のPCが1台あれば十分です。GPUも不要です。ただし、導入評価にはリーダーのPCが必要で、停止した場合は復帰を待ちます。</translation>
+    </message>
+    <message>
+        <source>sent in all</source>
+        <translation>総通信量</translation>
+    </message>
+    <message>
+        <source>sent in all; the rows (%1) stay</source>
+        <translation>総通信量（表%1は送りません）</translation>
+    </message>
+    <message>
+        <source>sent in all; the images (%1) stay</source>
+        <translation>総通信量（画像%1は送りません）</translation>
+    </message>
+    <message>
+        <source>Each site trains on its own data, and now and then sends its model to another site, which averages it with its own. What one site has learned spreads like gossip, without a central server. In the end, all sites share one model. A study on several PCs still needs its leading PC, and waits for it to come back.</source>
+        <translation>各拠点が自拠点のデータで学習しながら、ときどきモデルを他の拠点に送ります。受け取った拠点は、自拠点のモデルと平均します。学んだ内容がうわさ話（ゴシップ）のように広まるため、中央のサーバーは不要です。最後は全拠点が同じモデルを持ちます。ただし、複数台での導入評価にはリーダーのPCが必要で、停止した場合は復帰を待ちます。</translation>
+    </message>
+    <message>
+        <source>No other site remained, so there is no verdict on gossip.</source>
+        <translation>ほかの拠点が残らなかったため、ゴシップ方式の効果は判定していません。</translation>
+    </message>
+    <message>
+        <source>One training of the shared model sends %1.</source>
+        <translation>共同モデルの学習1回あたりの通信量は%1です。</translation>
+    </message>
+    <message>
+        <source>The study went on without %1. The result and the models are those of the other sites.</source>
+        <translation>%1を除いて導入評価を続行しました。結果とモデルは、残りの拠点によるものです。</translation>
+    </message>
+    <message>
+        <source>The study went on without %1. The result and the model are those of this site alone.</source>
+        <translation>%1を除いて導入評価を続行しました。結果とモデルは、この拠点単独のものです。</translation>
+    </message>
+    <message>
+        <source>The run lost contact with %1 of its workers after %2 s. As the others train on, they forget what their own data lack. The model from just before the loss scores %3, and the final one %4.</source>
+        <translation>開始から%2秒後に%1台が離脱しました。残りのPCは、学習を続けるうちに、自分のデータにない内容を忘れていきます。離脱直前のモデルの正解率は%3、最終モデルは%4です。</translation>
+    </message>
+    <message>
+        <source>%1 You can export either.</source>
+        <translation>%1どちらもエクスポートできます。</translation>
+    </message>
+    <message>
+        <source>This run has no model from before a loss. One is kept only if workers crash or are cut off for good, and others remain.</source>
+        <translation>この実行には、離脱直前のモデルがありません。一部のPCが停止または切断されたまま終了した場合にだけ保存されます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7777,10 +7837,10 @@
         <translation>閉じる</translation>
     </message>
     <message>
-        <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server.
+        <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server. A study on several PCs still needs its leader.
 
 No usage data leave this PC. In a study with other PCs, models and sums are sent with your consent.</source>
-        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
+        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。ただし、複数台での導入評価にはリーダーのPCが必要です。
 
 利用状況をこのPCの外に送信することはありません。ほかのPCとの導入評価では、同意した場合にだけモデルと集計値を送信します。</translation>
     </message>
@@ -9278,10 +9338,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>なし</translation>
     </message>
     <message>
-        <source>Runs a second protocol with the same data, sliders and faults. A race uses the simulated clock, so that neither can take the processor from the other.</source>
-        <translation>同じデータ、スライダー、障害で、別のプロトコルを同時に実行します。CPUの取り合いが結果に影響しないよう、シミュレーション時間を使います。</translation>
-    </message>
-    <message>
         <source>Race against</source>
         <translation>競争相手</translation>
     </message>
@@ -9296,6 +9352,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Dropped messages</source>
         <translation>メッセージの破棄</translation>
+    </message>
+    <message>
+        <source>Runs a second protocol with the same data, sliders and faults. A race uses the simulated clock, so that neither can take the processor from the other. On real PCs, the two run in turn.</source>
+        <translation>同じデータ、スライダー、障害で、別のプロトコルを同時に実行します。CPUの取り合いが結果に影響しないよう、シミュレーション時間を使います。実際のPCでは、2つを順番に実行します。</translation>
     </message>
 </context>
 <context>
@@ -9319,6 +9379,13 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.</source>
         <translation>ルールを書き換えて（例：p を p / 4 に）開始します。Ctrl+Enterでも開始できます。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::LabSession</name>
+    <message>
+        <source>%1 was not started, because a race needs the same PCs for both runs.</source>
+        <translation>2つの実行には同じPCが必要なため、%1は開始しませんでした。</translation>
     </message>
 </context>
 <context>
@@ -9760,6 +9827,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>Cancel</source>
         <translation>キャンセル</translation>
     </message>
+    <message>
+        <source>The round trip was measured on the slowest link between the connected PCs. Add the loss that ping prints there, and the bandwidth; these values serve all links.</source>
+        <translation>往復時間は、接続中のPC間で最も遅い回線の実測値です。その回線でpingが表示する損失率と、帯域幅を入力してください。これらの値をすべての回線に使います。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::NodeList</name>
@@ -9778,6 +9849,34 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source> · </source>
         <translation>・</translation>
+    </message>
+    <message>
+        <source>%1 ms to %2</source>
+        <translation>%2まで%1 ms</translation>
+    </message>
+    <message>
+        <source>Round trip: %1</source>
+        <translation>往復時間：%1</translation>
+    </message>
+    <message>
+        <source>Go on without it</source>
+        <translation>この拠点を除いて続行</translation>
+    </message>
+    <message>
+        <source>Go on without %1</source>
+        <translation>%1を除いて続行</translation>
+    </message>
+    <message>
+        <source>The other sites train again from the start, and get their result and model. This site cannot return to the study.</source>
+        <translation>残りの拠点で最初から学習し直し、結果とモデルを作成します。この拠点は、この導入評価には戻れません。</translation>
+    </message>
+    <message>
+        <source>A study is unfinished. If you remove %1, the other sites train again without it.</source>
+        <translation>導入評価が未完了です。%1を削除すると、残りの拠点で学習し直します。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
 </context>
 <context>
@@ -9810,10 +9909,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ほかのPCが接続されていません</translation>
     </message>
     <message>
-        <source>%1 does not answer. This PC has kept its result.</source>
-        <translation>%1が応答しません。このPCの結果は保存されています。</translation>
-    </message>
-    <message>
         <source>This PC is %1, in the blue frame.</source>
         <translation>このPCは%1（青い枠）です。</translation>
     </message>
@@ -9834,8 +9929,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>%1と%2は直接通信できません。</translation>
     </message>
     <message>
-        <source>%1 does not answer, so the view stands still. This PC goes on training.</source>
-        <translation>%1が応答しないため、表示は止まっています。このPCは学習を続けます。</translation>
+        <source>%1 has dropped out. The scores and the traffic are now this PC’s own.</source>
+        <translation>%1が離脱しました。正解率と通信量は、このPCだけの値です。</translation>
+    </message>
+    <message>
+        <source>%1 has dropped out. This PC has kept its result.</source>
+        <translation>%1が離脱しました。このPCの結果は保存されています。</translation>
     </message>
 </context>
 <context>
@@ -9959,6 +10058,18 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Address of this PC: %1</source>
         <translation>このPCのアドレス：%1</translation>
+    </message>
+    <message>
+        <source>A study is unfinished. If this PC stops leading, no site gets a result.</source>
+        <translation>導入評価が未完了です。リーダーをやめると、どの拠点も結果を得られません。</translation>
+    </message>
+    <message>
+        <source>A study is unfinished. If this PC leaves, it gets no result, and the others have to go on without it.</source>
+        <translation>導入評価が未完了です。退出するとこのPCは結果を得られず、残りの拠点だけで続行することになります。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
 </context>
 <context>
@@ -10708,6 +10819,18 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>One exchange</source>
         <translation>1回交換</translation>
     </message>
+    <message>
+        <source>Now running: %1.</source>
+        <translation>%1を実行中です。</translation>
+    </message>
+    <message>
+        <source>The two runs met different faults.</source>
+        <translation>2つの実行では、起きた障害が異なります。</translation>
+    </message>
+    <message>
+        <source>%1 runs next on these PCs.</source>
+        <translation>次に、同じPCで%1を実行します。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RunExporter</name>
@@ -10750,6 +10873,18 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Charts as SVG (*.svg)</source>
         <translation>グラフのSVG画像 (*.svg)</translation>
+    </message>
+    <message>
+        <source>Model from before the loss</source>
+        <translation>離脱直前のモデル</translation>
+    </message>
+    <message>
+        <source>Final model</source>
+        <translation>最終モデル</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
 </context>
 <context>
@@ -11007,6 +11142,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Takes back this site’s consent. The study ends for all sites.</source>
         <translation>この拠点の同意を撤回します。導入評価はすべての拠点で終了します。</translation>
+    </message>
+    <message>
+        <source>If this site withdraws, the study ends for all sites, without a result.</source>
+        <translation>同意を撤回すると、すべての拠点で導入評価が終了し、結果は得られません。</translation>
+    </message>
+    <message>
+        <source>Keep running</source>
+        <translation>実行を続ける</translation>
     </message>
 </context>
 <context>

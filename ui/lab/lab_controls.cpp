@@ -119,8 +119,9 @@ void LabControls::addChoices()
 
     m_rival->addItem(tr("None"), QString());
     fillProtocols(m_rival);
-    m_rival->setToolTip(tr("Runs a second protocol with the same data, sliders and faults. A race uses the simulated "
-                           "clock, so that neither can take the processor from the other."));
+    m_rival->setToolTip(
+        tr("Runs a second protocol with the same data, sliders and faults. A race uses the simulated "
+           "clock, so that neither can take the processor from the other. On real PCs, the two run in turn."));
     connect(m_rival, &QComboBox::activated, this,
             [this] { m_lab.settings().setRivalProtocol(m_rival->currentData().toString().toStdString()); });
     addRow(LabControl::rival, tr("Race against"), m_rival, Qt::Vertical);
@@ -304,7 +305,7 @@ bool LabControls::isShown(LabControl control) const
         return false;
     }
     const bool needsSimulatedNetwork =
-        std::set{rival, clock, packetLoss, loss, latency, bandwidth, myNetwork}.contains(control);
+        std::set{clock, packetLoss, loss, latency, bandwidth, myNetwork}.contains(control);
     return !needsSimulatedNetwork || m_lab.pcs().place() != LabPlace::leading;
 }
 
@@ -334,6 +335,9 @@ QString LabControls::advice() const
 void LabControls::refresh()
 {
     refreshChoices();
+    if (!m_lab.control().isInProgress()) {
+        refreshRivals();
+    }
     for (const auto& [control, row] : m_rows) {
         row->setVisible(isShown(control));
     }
@@ -358,6 +362,19 @@ void LabControls::refreshChoices()
     } else {
         m_rival->setCurrentIndex(0);
         select(m_clock, clockName(next.clock));
+    }
+}
+
+/// Offers only the rivals that can run where the Lab runs. The others say why not.
+void LabControls::refreshRivals()
+{
+    for (const ProtocolInfo& protocol : protocols()) {
+        const Result<void> canRun = m_lab.pcs().checkCanRun(m_lab.settings().document(), protocol.id);
+        const QString help = canRun ? engineText(protocol.help) : engineText(canRun.error());
+        const int row = m_rival->findData(QString::fromStdString(protocol.id));
+        QStandardItem* item = static_cast<QStandardItemModel*>(m_rival->model())->item(row);
+        item->setEnabled(bool(canRun));
+        item->setToolTip(QStringLiteral("<p>%1</p>").arg(help.toHtmlEscaped()));
     }
 }
 

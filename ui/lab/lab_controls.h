@@ -74,6 +74,7 @@ private:
 
     void refresh();
     void refreshChoices();
+    void refreshRivals();
     void refreshSliders();
     void refreshWorkerCount();
     void disableFixedSettings();

@@ -78,11 +78,13 @@ QString PcBar::remark() const
 {
     const NodeStatus& status = m_lab.pcs().status();
     const QString leader = status.nodes.empty() ? QString() : QString::fromStdString(status.nodes.front().name);
-    if (!status.isConnected) {
+    const std::optional<JoinedRun> joined = m_lab.pcs().node()->joinedRun();
+    const bool hasLostLeader = !status.isConnected || (!status.isLeader && joined && joined->hasLostLeader);
+    if (hasLostLeader) {
         if (m_lab.control().isActive()) {
-            return tr("%1 does not answer, so the view stands still. This PC goes on training.").arg(leader);
+            return tr("%1 has dropped out. The scores and the traffic are now this PC’s own.").arg(leader);
         }
-        return tr("%1 does not answer. This PC has kept its result.").arg(leader);
+        return tr("%1 has dropped out. This PC has kept its result.").arg(leader);
     }
     QStringList sentences;
     if (!m_lab.shownScenario().nodes.hosts.empty()) {

@@ -52,6 +52,30 @@ QString raceBarSentence(const LabRun& first, const LabRun& second, const QString
     return text;
 }
 
+bool metSameFaults(const LabRun& first, const LabRun& second)
+{
+    // Injected faults are repeated for the second run, but real outages cannot be.
+    const auto hadOutage = [](const LabRun& run) {
+        return run.faults().size() > run.latest().status.faults->all().size();
+    };
+    return !hadOutage(first) && !hadOutage(second) && !second.wasChangedByHand();
+}
+
+/// The runs of a race on real PCs take turns, so \p first has ended.
+QString realRaceSentence(const LabRun& first, const LabRun& second)
+{
+    QStringList sentences = {RunTexts::result(first)};
+    if (!second.summary) {
+        sentences << RunBar::tr("Now running: %1.").arg(RunTexts::shortName(second)) << RunTexts::state(second);
+        return sentences.join(u' ');
+    }
+    sentences << RunTexts::result(second);
+    if (!metSameFaults(first, second)) {
+        sentences << RunBar::tr("The two runs met different faults.");
+    }
+    return sentences.join(u' ');
+}
+
 }  // namespace
 
 RunBar::RunBar(LabSession& lab, QWidget* parent)
@@ -167,6 +191,12 @@ QString RunBar::sentence(const QString& advice) const
     const QString state = selected ? RunTexts::state(*selected) : QString();
     const QString remark = state.isEmpty() ? advice : state;
     const std::vector<LabRunPtr> shown = m_lab.history().shownRuns();
+    if (m_lab.runInProgress() && !m_lab.waitingRival().empty()) {
+        return tr("%1 runs next on these PCs.").arg(protocolText(m_lab.waitingRival())) + u' ' + state;
+    }
+    if (shown.size() > 1 && selected->scenario.clock == Clock::distributed) {
+        return realRaceSentence(*shown[0], *shown[1]);
+    }
     if (shown.size() > 1) {
         return raceBarSentence(*shown[0], *shown[1], remark);
     }

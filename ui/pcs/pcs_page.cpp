@@ -3,6 +3,7 @@
 
 #include "ui/common/cluster/node_list.h"
 #include "ui/common/cluster/node_session.h"
+#include "ui/common/confirmation.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/step_layout.h"
@@ -101,7 +102,7 @@ PcsPage::PcsPage(NodeSession& session, QWidget* parent)
     parts.footer->addWidget(m_study);
 
     connect(m_newCode, &QPushButton::clicked, &session, &NodeSession::invite);
-    connect(m_leave, &QPushButton::clicked, &session, &NodeSession::leave);
+    connect(m_leave, &QPushButton::clicked, this, &PcsPage::leave);
     connect(m_resume, &QPushButton::clicked, this, &PcsPage::resumeRequested);
     connect(m_lab, &QPushButton::clicked, this, &PcsPage::labRequested);
     connect(m_study, &QPushButton::clicked, this, &PcsPage::studyRequested);
@@ -169,6 +170,17 @@ void PcsPage::setStudying(bool isStudying)
 {
     m_isStudying = isStudying;
     refresh();
+}
+
+void PcsPage::leave()
+{
+    const QString question = m_session.status().isLeader
+                                 ? tr("A study is unfinished. If this PC stops leading, no site gets a result.")
+                                 : tr("A study is unfinished. If this PC leaves, it gets no result, and the others "
+                                      "have to go on without it.");
+    if (!m_session.hasUnfinishedStudy() || confirmAction(this, question, m_leave->text(), tr("Cancel"))) {
+        m_session.leave();
+    }
 }
 
 void PcsPage::refresh()

@@ -30,6 +30,7 @@ private:
     QWidget* makeChoice();
     QLayout* makeNameForm();
     QLayout* makeJoinRow();
+    void leave();
     void refresh();
     void refreshTexts();
 

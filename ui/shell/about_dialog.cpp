@@ -25,7 +25,8 @@ AboutDialog::AboutDialog(QWidget* parent) : QDialog(parent)
     name->setFont(uiFont(22, true));
     const QString about = tr(
         "Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a "
-        "server.\n\nNo usage data leave this PC. In a study with other PCs, models and sums are sent with your "
+        "server. A study on several PCs still needs its leader.\n\nNo usage data leave this PC. In a study with other "
+        "PCs, models and sums are sent with your "
         "consent.");
     auto* text = new QLabel(about + u' ' + engineText(gossip::kRemainingRisk));
     text->setWordWrap(true);

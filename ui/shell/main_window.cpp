@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
+#include "ui/common/confirmation.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
@@ -13,7 +14,6 @@
 
 #include <QApplication>
 #include <QCloseEvent>
-#include <QMessageBox>
 #include <QMimeData>
 #include <QScreen>
 #include <QSettings>
@@ -262,13 +262,8 @@ void MainWindow::dropEvent(QDropEvent* event)
 
 bool MainWindow::confirmQuit()
 {
-    QMessageBox box(QMessageBox::Question, QStringLiteral("Gossip Lab"),
-                    tr("A study or comparison is running. Stop it? You can resume it later."), QMessageBox::NoButton,
-                    this);
-    const QPushButton* quit = box.addButton(tr("Stop and quit"), QMessageBox::DestructiveRole);
-    box.setDefaultButton(box.addButton(tr("Keep running"), QMessageBox::RejectRole));
-    box.exec();
-    return box.clickedButton() == quit;
+    return confirmAction(this, tr("A study or comparison is running. Stop it? You can resume it later."),
+                         tr("Stop and quit"), tr("Keep running"));
 }
 
 /// After the first request to close, the window stays until the runs and files are saved. A second request closes it at

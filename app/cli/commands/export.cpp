@@ -12,6 +12,8 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/model_files/model_export.h"
 #include "engine/report/export/run_export.h"
+#include "engine/run/folder/summary_json.h"
+#include "engine/run/metrics/learning_check.h"
 #include "engine/run/run.h"
 #include "engine/study/study_folder.h"
 #include "engine/study/study_model.h"
@@ -42,7 +44,7 @@ struct ExportArguments {
 
 constexpr OptionRange kWorkerIndexRange{0, 1e6};
 
-/// Parses "mean", "best" or a worker's index.
+/// Parses "mean", "best", "before-loss" or a worker's index.
 Result<ModelChoice> readModelChoice(const std::string& text)
 {
     if (text.empty() || text == "mean") {
@@ -51,9 +53,12 @@ Result<ModelChoice> readModelChoice(const std::string& text)
     if (text == "best") {
         return ModelChoice{ModelChoice::kBest};
     }
+    if (text == "before-loss") {
+        return ModelChoice{ModelChoice::kBeforeLoss};
+    }
     const Result<double> worker = readNumber(text, kWorkerIndexRange);
     if (!worker) {
-        return error("--model: \"%1\" is not a model; expected mean, best or a worker index", {text});
+        return error("--model: \"%1\" is not a model; expected mean, best, before-loss or a worker index", {text});
     }
     return ModelChoice{int(*worker)};
 }
@@ -63,7 +68,7 @@ Error missingStudyModelError(const Study& study)
     if (!study.isComplete()) {
         return error("The study is unfinished");
     }
-    if (study.data.isOnSeveralNodes()) {
+    if (study.data.isOnSeveralNodes() && study.hasSites()) {
         return error("A study on several PCs has only this site's models, alone and together");
     }
     return error("The study does not have this model");
@@ -230,6 +235,16 @@ Result<int> exportDocument(const ExportArguments& arguments)
     return printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
 }
 
+void offerModelBeforeLoss(const std::string& folder)
+{
+    const std::optional<SummaryFile> file = readSummaryFile(folder);
+    if (file && file->summary.beforeLoss) {
+        const std::string why = describeLoss(*file->summary.beforeLoss).str();
+        printDiagnostic("Note: this is the final model. " + why + " For the earlier one, add --model before-loss.",
+                        kExitDone);
+    }
+}
+
 /// Exports a folder to a file for another program. Returns the exit code.
 Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
@@ -256,6 +271,9 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
                       exportFolder(arguments.folder, arguments.file, model, {.translate = *translate}));
     for (const LocalizedText& note : notes) {
         printDiagnostic(note.str(), kExitDone);
+    }
+    if (isModelFormat(arguments.file) && arguments.model.empty()) {
+        offerModelBeforeLoss(arguments.folder);
     }
     return kExitDone;
 }
@@ -285,7 +303,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
         ->add_option("--model", arguments->model,
                      "For .onnx and .safetensors. Of a study: alone, together or centralized "
                      "(default: that of the headline). Of a run: mean (the averaged model; default), best (on "
-                     "validation data) or a worker index from 0")
+                     "validation data), before-loss (from before workers were lost for good) or a worker index from 0")
         ->type_name("WHICH");
     command->add_option("--site", arguments->site, "For a study's model: the site at which it will be used")
         ->type_name("NAME");

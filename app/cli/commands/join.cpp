@@ -60,6 +60,7 @@ Result<AcceptedOffer> answerOffer(WatchedNode& node, const StudyOffer& offer, co
         counts.push_back(each.name + " " + formatCount(each.total()));
     }
     printNews("The data in " + arguments.data + ": " + commaSeparated(counts));
+    GOSSIP_TRY(checkHasEnoughParts(data->document.scenario(), data->import.data, node->status().self));
     const std::optional<Consent> consent = obtainConsent(offer, node->status().self, !arguments.yes);
     if (!consent) {
         return error("The answer was no");

@@ -40,7 +40,9 @@ void addPcsCommand(CLI::App& app, int& exitCode)
 {
     const auto removed = std::make_shared<std::optional<std::string>>();
     CLI::App* pcs = app.add_subcommand("pcs", "List the PCs that this one works with, or remove one");
-    pcs->add_option("--remove", *removed, "On the leader: remove this PC, which then needs a new code to return")
+    pcs->add_option("--remove", *removed,
+                    "On the leader: remove this PC, which then needs a new code to return. "
+                    "An unfinished study trains again without it")
         ->type_name("NAME");
     pcs->footer("Examples:\n  gossiplab-cli pcs\n  gossiplab-cli pcs --remove Nagoya");
     pcs->callback([removed, &exitCode] { exitCode = exitCodeOf(pcsCommand(*removed)); });

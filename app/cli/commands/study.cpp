@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/study.h"
+
 #include "cli/commands.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
@@ -41,6 +42,7 @@ struct StudyArguments {
     std::optional<double> falseAlarmRate;
     ProductionAssumptions prices;
     bool resume = false;
+    std::vector<std::string> without;  ///< The sites that a resumed study leaves out.
     bool repeat = false;
     bool json = false;
     bool quiet = false;
@@ -119,6 +121,7 @@ Result<ScenarioDocument> scenarioOfNewStudy(const CLI::App& command, StudyArgume
         }
         GOSSIP_TRY(checkSiteSettings(arguments.settings, /*isLeader=*/true));
         GOSSIP_TRY_ASSIGN(const UserData data, inspectSiteData(arguments.path, arguments.settings, arguments.quiet));
+        GOSSIP_TRY(checkHasEnoughParts(data.document.scenario(), data.import.data, "This PC"));
         return data.document;
     }
     if (isUserData) {
@@ -162,11 +165,9 @@ Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const
 /// Prints why a study has stopped and, if it can be continued, how. Returns the exit code.
 /// A study on this PC that has left nothing to continue counts as refused input. On several PCs, it can be continued
 /// only while this PC's consent to it is still on record.
-/// \param node  The leader's node, or null for a study on this PC alone.
-int printStudyFailure(const Error& failure, const std::string& folder, const WatchedNode* node)
+int printStudyFailure(const Error& failure, const std::string& folder, bool isOnSeveralNodes)
 {
-    const bool isOnSeveralNodes = node != nullptr;
-    const bool canContinue = isStudyFolder(folder) && (!isOnSeveralNodes || !(*node)->status().approvedFolder.empty());
+    const bool canContinue = isOnSeveralNodes ? hasConsentFor(folder) : isStudyFolder(folder);
     std::string text = failure.str();
     if (canContinue) {
         text += " To continue: gossiplab-cli study " + shellQuoted(folder) + " --resume";
@@ -182,6 +183,7 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
 {
     if (!isOnSeveralNodes) {
         GOSSIP_TRY(refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
+        GOSSIP_TRY(refuseOptions(command, {"--without"}, "applies only to a study on several PCs"));
     }
     FolderReservation reservation;
     if (options.folder.empty()) {
@@ -190,6 +192,9 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
     std::unique_ptr<WatchedNode> node;
     if (isOnSeveralNodes) {
         GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> leader, Node::lead(arguments.node));
+        for (const std::string& site : arguments.without) {
+            GOSSIP_TRY(leader->goOnWithout(site));
+        }
         node = std::make_unique<WatchedNode>(std::move(leader));
     }
     const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
@@ -202,7 +207,7 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
         return (*node)->resumeStudy(complete);
     });
     if (!study) {
-        return printStudyFailure(study.error(), options.folder, node.get());
+        return printStudyFailure(study.error(), options.folder, isOnSeveralNodes);
     }
     return printStudy(*study, options.folder, arguments);
 }
@@ -254,6 +259,20 @@ Result<Study> readStudyWithPrices(const CLI::App& command, const StudyArguments&
     return setStudyPrices(arguments.path, arguments.prices);
 }
 
+/// Continues the study on several PCs in PATH. Returns the exit code.
+Result<int> resumeAsLeader(const CLI::App& command, const StudyArguments& arguments)
+{
+    // These checks come first, because leading would replace a member's membership.
+    if (!hasConsentFor(arguments.path)) {
+        return error("The consent to this study has ended. The leader has to ask for a new one.");
+    }
+    const std::optional<RememberedNodes> pcs = rememberedNodes();
+    if (!pcs || !pcs->isLeader()) {
+        return error("Another PC leads this study. Continue it there, and here run: gossiplab-cli join");
+    }
+    return runAndPrintStudy(command, arguments, {.folder = arguments.path}, /*isOnSeveralNodes=*/true);
+}
+
 /// Prints or resumes the study in PATH. Returns the exit code.
 Result<int> revisitStudy(const CLI::App& command, const StudyArguments& arguments)
 {
@@ -262,17 +281,20 @@ Result<int> revisitStudy(const CLI::App& command, const StudyArguments& argument
     if (!arguments.resume) {
         GOSSIP_TRY(refuseOptions(command, {"--threads", "--port"}, "applies to an existing study only with --resume"));
     }
+    // Until all sites have read their data, a study exists only as a consent.
+    if (!isStudyFolder(arguments.path)) {
+        GOSSIP_TRY(refuseOptions(command, {"--prices"}, "can be changed once the study has begun to train"));
+        return resumeAsLeader(command, arguments);
+    }
     GOSSIP_TRY_ASSIGN(const Study stored, readStudyWithPrices(command, arguments));
     if (!arguments.resume || stored.isComplete()) {
+        GOSSIP_TRY(refuseOptions(command, {"--without"}, "applies only to an unfinished study"));
         return printStudy(stored, arguments.path, arguments);
     }
-    const bool isLeader = stored.data.ownSite.value_or(0) == 0;
-    if (!isLeader) {
-        return error("Another PC leads this study. Continue it there, and here run: gossiplab-cli join");
+    if (stored.data.isOnSeveralNodes()) {
+        return resumeAsLeader(command, arguments);
     }
-    StudyOptions options = studyOptionsOf(arguments);
-    options.folder = arguments.path;
-    return runAndPrintStudy(command, arguments, options, stored.data.isOnSeveralNodes());
+    return runAndPrintStudy(command, arguments, {.folder = arguments.path}, /*isOnSeveralNodes=*/false);
 }
 
 /// Starts a study of the data or the scenario in PATH. Returns the exit code.
@@ -302,7 +324,7 @@ Result<int> studyCommand(const CLI::App& command, const StudyArguments& argument
     if (arguments.repeat) {
         return repeatEarlierStudy(command, arguments);
     }
-    if (isStudyFolder(arguments.path)) {
+    if (isStudyFolder(arguments.path) || (arguments.resume && hasConsentFor(arguments.path))) {
         return revisitStudy(command, arguments);
     }
     return startNewStudy(command, arguments);
@@ -313,7 +335,8 @@ constexpr const char* kStudyHelp =
     "defects at one false-alarm rate. Data without sites get one model. On a terminal, it first asks the questions "
     "that the data raise.\n\n"
     "With --pcs, each PC is a site, and PATH is this PC's data. The sites consent, and send models and sums instead of "
-    "their samples; there is no centralized model. ";
+    "their samples; there is no centralized model. The study waits for a PC that drops out, and can go on without "
+    "any but the leader. ";
 constexpr const char* kStudyExamples =
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
     "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
@@ -326,6 +349,7 @@ Examples:
   gossiplab-cli export results/study report.pdf
   gossiplab-cli export results/study model.onnx --site Osaka
   gossiplab-cli study our-images --pcs 3
+  gossiplab-cli study results/study --resume --without Nagoya
   gossiplab-cli study three-factories)";
 
 }  // namespace
@@ -345,7 +369,11 @@ void addStudyCommand(CLI::App& app, int& exitCode)
     addNumberOption(*study, "--seed,--seeds", arguments->seed, {0, 1e15}, "The seed of the training (default: 1)");
     addPricesOption(*study, arguments->prices);
     addOutOption(*study, arguments->folder, "Output folder (default: runs/<name>-study-<time>)");
-    study->add_flag("--resume", arguments->resume, "Continue the study in the folder PATH");
+    CLI::Option* resume = study->add_flag("--resume", arguments->resume, "Continue the study in the folder PATH");
+    study->add_option("--without", arguments->without, "Go on without this PC; the others train every fold again")
+        ->type_name("NAME")
+        ->allow_extra_args(false)
+        ->needs(resume);
     study->add_flag("--repeat", arguments->repeat,
                     "Start a new study with the settings, folds and corrections.csv of the study in the folder PATH");
     addThreadsOption(*study, arguments->node.threads, "Number of training threads");

@@ -70,7 +70,7 @@ struct NodesSpec {
     /// Maps a PC to its workers and possibly kServerReplica. If empty, they are distributed over the PCs present at the
     /// start.
     Groups hosts;
-    int minPeers = 0;  ///< Number of PCs required at the start; 0 requires all of `hosts`.
+    int minPeers = 0;  ///< Number of PCs required at the start; with 0, those that are connected begin.
     double heartbeatMs = 500.0;
     double silentS = 2.0;      ///< Nothing is sent to a PC that has been silent for this long.
     double deadAfterS = 30.0;  ///< After this long a silent PC is considered dead, although it may still rejoin.

@@ -100,6 +100,9 @@ public:
     /// Returns true if \p replica is alive and not separated from this worker by a network partition. The model assumes
     /// that a failed connection is detected immediately.
     [[nodiscard]] virtual bool canReach(int replica) const = 0;
+    /// Returns how many times as often as the others this worker must push to send as much as it receives. It is 1,
+    /// except on a real PC that is the only one that some others can reach, as behind firewalls.
+    [[nodiscard]] virtual double pushFactor() const = 0;
     /// Returns true unless two messages for each of \p receivers replicas already wait to be sent. Check this before
     /// starting an exchange: every queued message holds a copy of the parameters, so memory would otherwise grow
     /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check. Each call

@@ -71,6 +71,12 @@ bool losesMostMessages(const Summary& summary, const std::vector<int>& workers)
 
 using ProcessByNodeName = std::map<std::string, ProcessId>;
 
+Error notConnectedError(const std::vector<std::string>& names)
+{
+    return error(GOSSIP_TEXT("Not connected: %1. Check their network, and that Gossip Lab is open there."),
+                 {formatNameList(names)});
+}
+
 /// Returns the processes of the proposal's nodes once all that are connected are prepared, and until then an empty map.
 /// Fails if a node refuses, or if too few are connected.
 Result<ProcessByNodeName> preparedNodes(const NodeTable& table, const SharedRun& proposal)
@@ -97,10 +103,8 @@ Result<ProcessByNodeName> preparedNodes(const NodeTable& table, const SharedRun&
         }
     }
     const std::size_t connected = nodes.hosts.size() - missing.size();
-    const bool canStartWithoutMissing = nodes.minPeers != 0 && int(connected) >= nodes.minPeers;
-    if (!missing.empty() && !canStartWithoutMissing) {
-        return error(GOSSIP_TEXT("Not connected: %1. Check their network, and that Gossip Lab is open there."),
-                     {formatNameList(missing)});
+    if (!missing.empty() && int(connected) < std::max(1, nodes.minPeers)) {
+        return notConnectedError(missing);
     }
     if (prepared.size() != connected) {
         return ProcessByNodeName();
@@ -134,7 +138,14 @@ Result<Scenario> distributeOverNodes(const Scenario& scenario, const NodeStatus&
     }
     GOSSIP_TRY_ASSIGN(const Scenario distributed, makeDistributedScenario(scenario, names));
     GOSSIP_TRY(checkLinks(distributed, status.nodes));
-    return withBalancedPushes(distributed, status.nodes);
+    // A member may drop out at any time, but a name that no member has is probably mistyped.
+    for (const auto& [name, workers] : distributed.nodes.hosts) {
+        const bool isMember = std::ranges::count(status.nodes, name, &ClusterNodeStatus::name) > 0;
+        if (!isMember && scenario.nodes.minPeers == 0) {
+            return notConnectedError({name});
+        }
+    }
+    return distributed;
 }
 
 /// Returns the proposal of a run, upon which the nodes load their data.
@@ -182,7 +193,7 @@ Result<std::unique_ptr<Run>> startLabRun(NodeNetwork& network, const Scenario& s
     if (network.leaderHeartbeat().offer) {
         return error(GOSSIP_TEXT("The PCs are busy with a study. Wait for its end, or stop it."));
     }
-    constexpr double kLinkingS = 5.0;
+    constexpr double kLinkingS = 30.0;
     // A link that a new member is still opening is not yet reported as missing, so checkLinks() would pass too early.
     waitUntil([&] { return network.table().areLinksKnown(steadyS()) || !shouldContinue(); }, kLinkingS);
     const Scenario forecast = withForecastCollective(scenario, dataset);
@@ -355,6 +366,8 @@ Result<void> LabRunService::begin()
     }
     m_run = std::move(*run);
     m_beganS = steadyS();
+    m_ownView = {};
+    m_ownViewUntilS = 0.0;
     std::optional<JoinedRun> joined = JoinedRun{.id = m_log->run.id,
                                                 .dataset = m_dataset,
                                                 .workers = m_session->share().workers,
@@ -370,12 +383,30 @@ void LabRunService::pollRun()
     const bool hasEnded = m_run->hasEnded();  // This is read first, so that the last update is not missed.
     m_run->drain(m_update);
     m_session->forwardToObservers(m_update.delta);
+    showOwnViewWithoutLeader();
     if (hasEnded) {
         const Summary summary = std::exchange(m_run, nullptr)->wait();
         reportEnd(summary);
     } else {
         enforceLimits();
     }
+}
+
+void LabRunService::showOwnViewWithoutLeader()
+{
+    // Only this node's own view tells of the leader's return, so it lasts a little longer than the outage.
+    constexpr double kOverlapS = 1.0;
+    const bool hasLostLeader = m_session->hasLostObserver();
+    if (hasLostLeader) {
+        m_ownViewUntilS = steadyS() + kOverlapS;
+    }
+    if (steadyS() < m_ownViewUntilS) {
+        if (std::optional<std::string> frame = m_ownView.add(m_update)) {
+            m_network.showHere(std::move(*frame));
+        }
+    }
+    const Lock lock(m_mutex);
+    m_joined->hasLostLeader = hasLostLeader;
 }
 
 void LabRunService::reportEnd(const Summary& summary)

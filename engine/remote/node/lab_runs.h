@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/remote/node/node_network.h"
+#include "engine/remote/session/run_view.h"
 
 /// Runs on built-in data, in which every member takes part without asking its user.
 namespace gossip::remote {
@@ -38,6 +39,7 @@ private:
     Result<void> checkMemory(double bytes) const;
     Result<void> begin();
     void pollRun();
+    void showOwnViewWithoutLeader();
     void reportEnd(const Summary& summary);
     /// Leaves a run that takes too much memory or time.
     void enforceLimits();
@@ -55,6 +57,8 @@ private:
     std::shared_ptr<DistributedSession> m_session;
     std::shared_ptr<Run> m_run;  ///< Null unless it is running.
     RunUpdate m_update;
+    RunViewWriter m_ownView;
+    double m_ownViewUntilS = 0.0;
     double m_beganS = 0.0;
     double m_residentBytesBefore = 0.0;
     double m_estimatedBytes = 0.0;

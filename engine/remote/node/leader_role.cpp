@@ -50,7 +50,7 @@ void LeaderRole::syncWithMesh(transport::EncryptedMesh& mesh)
         m_hasChangedInvitation = false;
     }
     m_invitation = mesh.invitation;
-    m_incompatibleKeys = mesh.incompatibleKeys;
+    m_pendingKeys = {.incompatible = mesh.incompatibleKeys, .greeted = mesh.greetedKeys()};
 }
 
 void LeaderRole::refreshAddresses(int port)
@@ -72,19 +72,19 @@ void LeaderRole::fillStatus(NodeStatus& status, double nowS) const
 
 std::vector<ClusterNodeStatus> LeaderRole::statusOf(const std::vector<transport::Member>& members, double nowS) const
 {
-    return m_table.statusOf(members, m_study.offer, m_incompatibleKeys, nowS);
+    return m_table.statusOf(members, m_study, m_pendingKeys, nowS);
 }
 
 // --- Announcements ---
 
-void LeaderRole::announceStudy(std::optional<StudyOffer> offer, std::uint64_t attempt, LocalizedText whyEnded,
-                               double nowS)
+void LeaderRole::announceStudy(LeaderHeartbeat study, double nowS)
 {
-    if (offer && m_invitation.isOpen(nowS)) {
+    if (study.offer && m_invitation.isOpen(nowS)) {
         m_invitation.expire(GOSSIP_TEXT("The code has expired because a study has begun."), nowS);
         m_hasChangedInvitation = true;
     }
-    m_study = {.nodes = {}, .offer = std::move(offer), .attempt = attempt, .whyStudyEnded = std::move(whyEnded)};
+    m_study = std::move(study);
+    m_table.forgetDropouts();
 }
 
 bool LeaderRole::refreshAnnouncements(std::uint64_t attempt)

@@ -42,9 +42,8 @@ public:
     /// Sets the proposal or the run that is sent to its nodes. Null withdraws a proposal.
     void announceRun(std::shared_ptr<CommandLog> log) { m_run = std::move(log); }
     [[nodiscard]] const CommandLog* announcedRun() const { return m_run.get(); }
-    /// Sets the study that is offered to its members, upon which the code expires. Nullopt withdraws the offer.
-    /// \param attempt  See StudyShare.
-    void announceStudy(std::optional<StudyOffer> offer, std::uint64_t attempt, LocalizedText whyEnded, double nowS);
+    /// Sets the part of the heartbeat that is about the study. With an offer, the code expires.
+    void announceStudy(LeaderHeartbeat study, double nowS);
     /// Returns the part of the leader's heartbeat that is about the study.
     [[nodiscard]] const LeaderHeartbeat& announcedStudy() const { return m_study; }
     /// Takes note of the run's newest commands and of the study's current \p attempt. Returns true if either is new.
@@ -61,7 +60,7 @@ private:
     transport::Invitation m_invitation;  ///< A copy of the mesh's.
     bool m_hasChangedInvitation = false;
     std::vector<std::string> m_addresses;
-    std::set<std::string> m_incompatibleKeys;  ///< A copy of the mesh's.
+    NodeTable::PendingKeys m_pendingKeys;  ///< A copy of the mesh's.
     NodeTable m_table;
     std::shared_ptr<CommandLog> m_run;
     std::uint64_t m_runDigest = 0;  ///< That of m_run at the last refreshAnnouncements().

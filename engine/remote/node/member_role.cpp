@@ -6,6 +6,26 @@
 
 namespace gossip::remote {
 
+namespace {
+
+/// Returns ClusterNodeStatus::roundTripsMs of this node.
+std::map<std::string, double> slowestLinksTo(const Multiplexer::Peers& peers)
+{
+    std::map<std::string, double> roundTripsMs;
+    for (const auto& [process, peer] : peers) {
+        if (peer.roundTripS) {
+            roundTripsMs[peer.name] = 1e3 * *peer.roundTripS;
+        }
+        if (roundTripsMs.size() > ClusterNodeStatus::kMaxTimedLinks) {
+            roundTripsMs.erase(
+                std::ranges::min_element(roundTripsMs, {}, [](const auto& link) { return link.second; }));
+        }
+    }
+    return roundTripsMs;
+}
+
+}  // namespace
+
 // --- What the leader announces ---
 
 void MemberRole::recordLeaderHeartbeat(std::uint64_t run, const LeaderHeartbeat& heartbeat)
@@ -94,7 +114,7 @@ NodeMetrics MemberRole::reportedMetrics() const
 
 Heartbeat MemberRole::makeHeartbeat(const Multiplexer::Peers& peers) const
 {
-    Heartbeat heartbeat{.metrics = reportedMetrics()};
+    Heartbeat heartbeat{.metrics = reportedMetrics(), .roundTripsMs = slowestLinksTo(peers)};
     if (m_leaderHeartbeat.offer) {
         heartbeat.study = m_leaderHeartbeat.offer->id;
     }
@@ -118,9 +138,13 @@ std::vector<ClusterNodeStatus> MemberRole::statusOf(const std::vector<transport:
     std::vector<ClusterNodeStatus> nodes;
     for (const transport::Member& member : members) {
         ClusterNodeStatus node{.name = member.name};
-        if (isLeaderConnected()) {
-            node = nodeNamed(m_leaderHeartbeat.nodes, member.name);
+        const auto reported = std::ranges::find(m_leaderHeartbeat.nodes, member.name, &ClusterNodeStatus::name);
+        if (isLeaderConnected() && reported != m_leaderHeartbeat.nodes.end()) {
+            node = *reported;
             std::erase_if(node.unreachable, isStranger);
+            std::erase_if(node.roundTripsMs, [&](const auto& link) { return isStranger(link.first); });
+        } else if (isLeaderConnected()) {
+            node.metrics.state = NodeState::connecting;  // The list of members is newer than the heartbeat.
         }
         nodes.push_back(std::move(node));
     }
@@ -146,6 +170,7 @@ void MemberRole::fillStatus(NodeStatus& status, double nowS) const
     const bool isDoneWithOffer = isOver && isInOfferedStudy();
     if (!isDoneWithOffer) {
         status.offer = m_leaderHeartbeat.offer;
+        status.leftOut = m_leaderHeartbeat.leftOut;
     }
 }
 

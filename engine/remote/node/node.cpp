@@ -20,7 +20,7 @@ struct Node::Parts {
         : lock(std::move(folderLock)),
           network(std::move(mesh), audit),
           runs(network, audit, options),
-          consent(network, audit, options.folder + "/consent")
+          consent(network, audit, options.folder)
     {}
 
     platform::FolderLock lock;
@@ -77,6 +77,30 @@ void forgetNodes(const std::string& folder)
 {
     std::error_code ignored;
     std::filesystem::remove(NodeMembership::pathIn(folder), ignored);
+    std::filesystem::remove(remote::SiteConsent::pathIn(folder), ignored);
+}
+
+bool hasConsentFor(const std::string& studyFolder, const std::string& folder)
+{
+    return remote::SiteConsent::isOnRecord(studyFolder, folder);
+}
+
+std::vector<std::string> NodeStatus::sitesHoldingUp() const
+{
+    if (!isLeader || !offer) {
+        return {};
+    }
+    const bool isWaiting = nodeNamed(nodes, self).metrics.state == NodeState::prepared;
+    std::vector<std::string> names;
+    for (const transport::Member& site : offer->sitesWithout(leftOut)) {
+        const ClusterNodeStatus node = nodeNamed(nodes, site.name);
+        // A site has finished without the leader if that was killed at the very end.
+        const bool hasFinishedAlone = isWaiting && node.metrics.state == NodeState::ended;
+        if (node.metrics.state == NodeState::absent || node.keepsDroppingOut() || hasFinishedAlone) {
+            names.push_back(site.name);
+        }
+    }
+    return names;
 }
 
 std::vector<std::string> NodeStatus::connectedNames() const
@@ -171,6 +195,10 @@ NodeStatus Node::status() const
 {
     NodeStatus status = m_parts->network.status();
     status.approvedFolder = m_parts->consent.approvedFolder(status);
+    // A site that was left out before it had answered is no longer asked.
+    if (status.approvedFolder.empty() && std::ranges::count(status.leftOut, status.self) > 0) {
+        status.offer.reset();
+    }
     return status;
 }
 
@@ -210,6 +238,11 @@ Result<StudyOffer> Node::makeOffer(const std::vector<std::string>& names, StudyR
     return offer;
 }
 
+Result<void> Node::goOnWithout(const std::string& site)
+{
+    return m_parts->consent.goOnWithout(site);
+}
+
 std::optional<JoinedRun> Node::joinedRun() const
 {
     return m_parts->runs.joinedRun();
@@ -233,6 +266,11 @@ Result<Study> Node::takePart(const Consent& consent, const StudyOptions& options
 Result<Study> Node::resumeStudy(const StudyOptions& options)
 {
     return m_parts->consent.resume(options);
+}
+
+bool Node::hasUnfinishedStudy() const
+{
+    return m_parts->consent.hasApproval();
 }
 
 void Node::decline()

@@ -39,11 +39,15 @@ struct RememberedNodes {
 /// Returns nullopt if this PC has never led or joined. It only reads a file.
 std::optional<RememberedNodes> rememberedNodes(const std::string& folder = defaultNodeFolder());
 /// Removes a member from the list of the leader in \p folder. A Node that is running there notices it within a second,
-/// drops the member's connections, and lets its code expire.
+/// drops the member's connections, and lets its code expire. An unfinished study goes on without that site.
 Result<void> removeNode(const std::string& name, const std::string& folder = defaultNodeFolder());
 
-/// Deletes this PC's key and its list of members, so that it no longer returns to them. No Node may be running there.
+/// Deletes this PC's key, its list of members and its consent, so that it no longer returns to them. No Node may be
+/// running there.
 void forgetNodes(const std::string& folder = defaultNodeFolder());
+
+/// Returns true if this PC has consented to an unfinished study in \p studyFolder, which may still be empty.
+bool hasConsentFor(const std::string& studyFolder, const std::string& folder = defaultNodeFolder());
 
 /// A snapshot of what a node knows about its connection and about the other nodes.
 struct NodeStatus {
@@ -69,11 +73,14 @@ struct NodeStatus {
     std::vector<ClusterNodeStatus> nodes;
     /// The study that the leader asks for, until this PC has finished or declined it.
     std::optional<StudyOffer> offer;
+    std::vector<std::string> leftOut;  ///< The members of that offer without which the study goes on.
     /// The folder of the unfinished study that this PC has consented to, or empty. On a member it is set only while
     /// that study is `offer`, and the user need not be asked again. Pass it to Node::resumeStudy().
     std::string approvedFolder;
 
     [[nodiscard]] std::vector<std::string> connectedNames() const;  ///< The leader comes first.
+    /// Returns the sites that hold up this leader's study, so that Node::goOnWithout() should be offered for them.
+    [[nodiscard]] std::vector<std::string> sitesHoldingUp() const;
 };
 
 /// A run of the Lab in which this PC trains.
@@ -84,6 +91,7 @@ struct JoinedRun {
     std::string folder;
     /// The node drains it, so any function but Run::drain() may be called. Run::leave() takes this PC out of the run.
     std::shared_ptr<Run> run;
+    bool hasLostLeader = false;  ///< True while no leader records the run, and the views are this PC's own.
 };
 
 /// This PC as one of several. It talks to the others on a background thread, and takes part in the leader's runs on
@@ -114,8 +122,8 @@ public:
     void invite();
     /// Starts \p scenario on the connected PCs, and returns the Run that records it and whose commands apply to all of
     /// them. It blocks until all have loaded their data. Fails, naming the PC, if one refuses or if the protocol needs
-    /// a link that does not work. An earlier run ends.
-    /// \param scenario  On built-in data. See distributionNotes() for what will differ from it.
+    /// a link that does not work. A PC that drops out meanwhile counts as down, and joins when it returns. An earlier
+    /// run ends. \param scenario  On built-in data. See distributionNotes() for what will differ from it.
     Result<std::unique_ptr<Run>> startRun(const Scenario& scenario, DatasetPtr dataset, RunOptions options,
                                           const ContinuePredicate& shouldContinue);
     /// Sends a view of the run to the members that are in it; see RunViewWriter. One that lags behind misses some.
@@ -124,25 +132,31 @@ public:
     /// soon as the leader passes it to takePart(), upon which the code expires.
     [[nodiscard]] Result<StudyOffer> makeOffer(const std::vector<std::string>& names, StudyRecipe recipe,
                                                double falseAlarmRate) const;
+    /// Takes \p site out of this leader's unfinished study for good, whether that is running or not. The others train
+    /// every fold again, so that scores, thresholds and models come from the same sites.
+    Result<void> goOnWithout(const std::string& site);
 
     // --- For every PC ---
 
     /// Returns the latest run of the Lab, also after it has ended.
     [[nodiscard]] std::optional<JoinedRun> joinedRun() const;
     /// Returns the latest few views that the leader has sent since the last call, the oldest first. They are untrusted.
+    /// While the leader is gone, they show this PC's own part of the run.
     [[nodiscard]] std::vector<std::string> takeShown();
 
     /// Tells the other PCs how far this one is with downloading the pretrained model or, within a study, with
     /// loading its data. Nullopt says that it is done.
     void setProgress(std::optional<double> share);
     /// Like runStudy(), with this PC as one site. It blocks until the study is complete, and waits for PCs that have
-    /// dropped out. It fails if a site declines or cannot go on, or if the leader stops. Every site gets the same
-    /// result, with only its own scores, images and models.
-    /// \param options  Of the scenario, only the name and `dataset` are used, and they stay on this PC. The offer
+    /// dropped out; see goOnWithout(). It fails if a site declines or cannot go on, or if the leader stops. Every site
+    /// gets the same result, with only its own scores, images and models. \param options  Of the scenario, only the
+    /// name and `dataset` are used, and they stay on this PC. The offer
     ///                 replaces the false-alarm rate. `load` is called several times, at first without a backbone.
     Result<Study> takePart(const Consent& consent, const StudyOptions& options);
     /// Like takePart(), for the study in `options.folder` after this PC or the leader has stopped.
     Result<Study> resumeStudy(const StudyOptions& options);
+    /// Returns true while this PC's consent to a study holds, even if the leader is away.
+    [[nodiscard]] bool hasUnfinishedStudy() const;
     /// For a member: answers the offer with no, or withdraws the consent. The study ends for all.
     void decline();
 

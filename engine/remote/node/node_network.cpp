@@ -12,12 +12,15 @@ using transport::steadyS;
 namespace {
 
 /// A user consents to the names that the offer shows, so they must be those of the members with these keys.
-bool fitsMembers(const StudyOffer& offer, const std::vector<transport::Member>& members, const std::string& ownKey)
+bool fitsMembers(const LeaderHeartbeat& study, const std::vector<transport::Member>& members, const std::string& ownKey)
 {
+    const StudyOffer& offer = *study.offer;
+    const std::vector<transport::Member> sites = offer.sitesWithout(study.leftOut);
     const auto isMember = [&members](const transport::Member& site) { return std::ranges::count(members, site) > 0; };
     const bool hasSameLeader = offer.members.front() == members.front();
     const bool includesThisNode = std::ranges::count(offer.members, ownKey, &transport::Member::key) > 0;
-    return hasSameLeader && includesThisNode && std::ranges::all_of(offer.members, isMember);
+    const bool leavesOutOnlyMembers = sites.size() + study.leftOut.size() == offer.members.size();
+    return leavesOutOnlyMembers && hasSameLeader && includesThisNode && std::ranges::all_of(sites, isMember);
 }
 
 }  // namespace
@@ -108,12 +111,22 @@ void NodeNetwork::readMesh()
                         .details = {{"members", auditedMembers(members)}}},
                        steadyS());
     }
-    for (const auto& [why, count] : std::exchange(mesh.refused, {})) {
-        for (std::uint64_t i = 0; i < count; ++i) {
-            m_audit.record({.request = "connection", .outcome = "refused", .details = {{"reason", why}}}, steadyS());
-        }
+    auditRefusals({}, std::exchange(mesh.refused, {}));
+    for (const auto& [address, refusals] : std::exchange(mesh.refusedStrangers, {})) {
+        auditRefusals(address, refusals);
     }
     m_audit.closeWindows(steadyS());
+}
+
+void NodeNetwork::auditRefusals(const std::string& address, const transport::Refusals& refusals)
+{
+    for (const auto& [why, count] : refusals) {
+        const AuditRecord line{
+            .address = address, .request = "connection", .outcome = "refused", .details = {{"reason", why}}};
+        for (std::uint64_t i = 0; i < count; ++i) {
+            m_audit.record(line, steadyS());
+        }
+    }
 }
 
 RejectReason NodeNetwork::handleMessage(const Multiplexer::Arrival& arrival)
@@ -177,7 +190,7 @@ RejectReason NodeNetwork::handleFromLeader(const Envelope& envelope, const Messa
 
 RejectReason NodeNetwork::handleLeaderHeartbeat(std::uint64_t run, const LeaderHeartbeat& heartbeat)
 {
-    if (heartbeat.offer && !fitsMembers(*heartbeat.offer, m_members, m_ownKey)) {
+    if (heartbeat.offer && !fitsMembers(heartbeat, m_members, m_ownKey)) {
         return kNotAllowed;
     }
     if (heartbeat.offer != m_member.leaderHeartbeat().offer) {
@@ -314,6 +327,12 @@ std::vector<std::string> NodeNetwork::takeShown()
     return m_views.takeReceived();
 }
 
+void NodeNetwork::showHere(std::string view)
+{
+    const Lock lock(m_mutex);
+    m_views.addReceived(std::make_shared<const std::string>(std::move(view)));
+}
+
 LeaderHeartbeat NodeNetwork::leaderHeartbeat() const
 {
     const Lock lock(m_mutex);
@@ -350,12 +369,27 @@ void NodeNetwork::announceRun(CommandLogPtr log)
     requestHeartbeats();
 }
 
-void NodeNetwork::announceStudy(std::optional<StudyOffer> offer, LocalizedText whyEnded)
+void NodeNetwork::announceStudy(const StudyOffer& offer, const std::vector<std::string>& leftOut)
 {
     const Lock lock(m_mutex);
-    m_studyExchange.collectFrom(offer ? offer->members : std::vector<transport::Member>());
-    m_leader.announceStudy(std::move(offer), m_studyExchange.attempt(), std::move(whyEnded), steadyS());
+    m_studyExchange.collectFrom(offer.sitesWithout(leftOut));
+    m_leader.announceStudy({.nodes = {}, .offer = offer, .attempt = m_studyExchange.attempt(), .leftOut = leftOut},
+                           steadyS());
     requestHeartbeats();
+}
+
+void NodeNetwork::withdrawStudy(LocalizedText whyEnded)
+{
+    const Lock lock(m_mutex);
+    m_studyExchange.collectFrom({});
+    m_leader.announceStudy({.nodes = {}, .whyStudyEnded = std::move(whyEnded)}, steadyS());
+    requestHeartbeats();
+}
+
+void NodeNetwork::forgetDropouts()
+{
+    const Lock lock(m_mutex);
+    m_leader.table().forgetDropouts();
 }
 
 NodeTable NodeNetwork::table() const

@@ -45,6 +45,7 @@ public:
     std::shared_ptr<DistributedSession> createSession(SessionKind kind, const CommandLogPtr& log,
                                                       std::vector<transport::Member> members);
     [[nodiscard]] std::vector<std::string> takeShown();  ///< See Node::takeShown().
+    void showHere(std::string view);  ///< Adds a view of this node's own making to those of takeShown().
 
     // --- Studies ---
 
@@ -60,8 +61,11 @@ public:
     void invite();  ///< See Node::invite().
     /// Sends a proposal or a run to its nodes. Null withdraws a proposal.
     void announceRun(CommandLogPtr log);
-    /// Asks the members of \p offer, and lets the code expire. Nullopt withdraws the offer.
-    void announceStudy(std::optional<StudyOffer> offer, LocalizedText whyEnded = {});
+    /// Asks the members of \p offer except those \p leftOut, begins a new attempt, and lets the code expire.
+    void announceStudy(const StudyOffer& offer, const std::vector<std::string>& leftOut);
+    /// \param whyEnded  Empty if the study can be resumed.
+    void withdrawStudy(LocalizedText whyEnded);
+    void forgetDropouts();  ///< See ClusterNodeStatus::dropouts.
     [[nodiscard]] NodeTable table() const;
     void showToMembers(std::string bytes);  ///< See Node::showToMembers().
 
@@ -70,6 +74,7 @@ private:
     void poll();
     /// Copies what the mesh has found, so that other threads can read it.
     void readMesh() GOSSIP_REQUIRES(m_mutex);
+    void auditRefusals(const std::string& address, const transport::Refusals& refusals);
     RejectReason handleMessage(const Multiplexer::Arrival& arrival) GOSSIP_REQUIRES(m_mutex);
     RejectReason handleFromLeader(const Envelope& envelope, const MessageBody& body) GOSSIP_REQUIRES(m_mutex);
     RejectReason handleLeaderHeartbeat(std::uint64_t run, const LeaderHeartbeat& heartbeat) GOSSIP_REQUIRES(m_mutex);

@@ -15,8 +15,12 @@ bool lacksLink(const NodeTable::Entry& a, const NodeTable::Entry& b)
 /// Returns true if one of the two nodes has connected so recently that it may still be opening its links.
 bool mayStillLink(const NodeTable::Entry& a, const NodeTable::Entry& b, double nowS)
 {
-    constexpr double kLinkingS = 4.0;
-    return nowS - std::max(a.connectedS, b.connectedS) < kLinkingS;
+    // The two lanes take about five round trips each, in turn. A link is assumed to be no slower than the way through
+    // the leader.
+    constexpr double kHeartbeatsS = 4.0;
+    constexpr double kRoundTrips = 10.0;
+    const double roundTripS = a.peer.roundTripS.value_or(0.0) + b.peer.roundTripS.value_or(0.0);
+    return nowS - std::max(a.connectedS, b.connectedS) < kHeartbeatsS + kRoundTrips * roundTripS;
 }
 
 /// Returns what to do about a member that is not connected. In the text, %1 is its name.
@@ -33,14 +37,52 @@ const char* absenceAdvice(bool hasOtherVersion, bool isLeaderAlone)
                        "returns by itself.");
 }
 
+NodeMetrics metricsWithoutConnection(const transport::Member& member, const NodeTable::PendingKeys& pending,
+                                     bool isLeaderAlone)
+{
+    if (pending.greeted.contains(member.key)) {
+        return {NodeState::connecting};
+    }
+    const char* advice = absenceAdvice(pending.incompatible.contains(member.key), isLeaderAlone);
+    return {.state = NodeState::absent, .problem = {advice, {member.name}}};
+}
+
+/// The \p sites of a study stay abreast, so none trains while one is away.
+void markWaitingSites(const std::vector<transport::Member>& sites, std::vector<ClusterNodeStatus>& nodes)
+{
+    const auto isConnected = [&nodes](const transport::Member& site) {
+        return nodeNamed(nodes, site.name).isConnected();
+    };
+    if (std::ranges::all_of(sites, isConnected)) {
+        return;
+    }
+    for (ClusterNodeStatus& node : nodes) {
+        if (node.metrics.state == NodeState::running) {
+            node.metrics.state = NodeState::prepared;
+        }
+    }
+}
+
 }  // namespace
 
 void NodeTable::follow(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS)
 {
-    std::erase_if(m_byName, [&peers](const auto& each) { return !peers.contains(each.second.peer.process); });
+    const auto isGone = [&peers](const auto& each) { return !peers.contains(each.second.peer.process); };
+    for (const auto& each : m_byName) {
+        if (isGone(each)) {
+            ++m_dropouts[each.first];
+        }
+    }
+    std::erase_if(m_byName, isGone);
     for (const auto& [process, peer] : peers) {
-        if (!peer.isRecorder && !m_byName.contains(peer.name)) {
-            m_byName[peer.name] = {.peer = peer, .run = 0, .heartbeat = {}, .connectedS = nowS};
+        if (peer.isRecorder) {
+            continue;
+        }
+        const auto [place, isNew] = m_byName.try_emplace(peer.name);
+        Entry& entry = place->second;
+        entry.peer = peer;
+        if (isNew) {
+            entry.connectedS = nowS;
         }
     }
 }
@@ -51,6 +93,7 @@ void NodeTable::record(const transport::PeerInfo& from, std::uint64_t run, const
     entry.run = run;
     entry.heartbeat = heartbeat;
     entry.heartbeat.reachable.resize(std::min<std::size_t>(heartbeat.reachable.size(), kMaxMembers));
+    std::erase_if(entry.heartbeat.roundTripsMs, [this](const auto& link) { return !m_byName.contains(link.first); });
 }
 
 bool NodeTable::areLinksKnown(double nowS) const
@@ -66,25 +109,31 @@ bool NodeTable::areLinksKnown(double nowS) const
 }
 
 std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::Member>& members,
-                                                   const std::optional<StudyOffer>& offer,
-                                                   const std::set<std::string>& incompatibleKeys, double nowS) const
+                                                   const LeaderHeartbeat& study, const PendingKeys& pending,
+                                                   double nowS) const
 {
     std::vector<ClusterNodeStatus> nodes;
     for (const transport::Member& member : members) {
         ClusterNodeStatus& node = nodes.emplace_back(ClusterNodeStatus{member.name});
+        const bool isSite = study.offer && std::ranges::count(study.offer->sitesWithout(study.leftOut), member) > 0;
+        if (isSite && m_dropouts.contains(member.name)) {
+            node.dropouts = m_dropouts.at(member.name);
+        }
         const auto found = m_byName.find(member.name);
         if (found == m_byName.end()) {
-            const bool isLeaderAlone = m_byName.size() < 2;
-            node.metrics.problem = {absenceAdvice(incompatibleKeys.contains(member.key), isLeaderAlone), {member.name}};
+            node.metrics = metricsWithoutConnection(member, pending, /*isLeaderAlone=*/m_byName.size() < 2);
             continue;
         }
         const Entry& entry = found->second;
         node.host = entry.peer.host;
         node.metrics = entry.heartbeat.metrics;
-        const bool isAsked = offer && std::ranges::count(offer->members, member) > 0;
+        node.roundTripsMs = entry.heartbeat.roundTripsMs;
+        if (std::ranges::count(study.leftOut, member.name) > 0) {
+            node.metrics = {NodeState::refused};
+        }
         // The heartbeat predates the offer. SiteConsent would take its `refused` from an earlier run or study for a
         // refusal of this study, and end it.
-        if (isAsked && entry.heartbeat.study != offer->id) {
+        if (isSite && entry.heartbeat.study != study.offer->id) {
             node.metrics = {NodeState::asked};
         }
         for (const auto& [name, other] : m_byName) {
@@ -92,6 +141,9 @@ std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::
                 node.unreachable.push_back(name);
             }
         }
+    }
+    if (study.offer) {
+        markWaitingSites(study.offer->sitesWithout(study.leftOut), nodes);
     }
     return nodes;
 }

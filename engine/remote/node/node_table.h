@@ -18,6 +18,12 @@ public:
         double connectedS = 0.0;  ///< When it connected.
     };
 
+    /// What the EncryptedMesh knows of the members that are not connected.
+    struct PendingKeys {
+        std::set<std::string> incompatible;
+        std::set<std::string> greeted;
+    };
+
     /// Adds the PCs that have connected, and removes those that are gone.
     void follow(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS);
     /// Keeps the latest heartbeat of a node.
@@ -28,15 +34,15 @@ public:
     /// Returns false while a PC that has just connected may still be opening links.
     [[nodiscard]] bool areLinksKnown(double nowS) const;
     /// Returns the status of each of \p members, whether it is connected or not.
-    /// \param offer  A member of this study counts as asked until it reports on it.
-    /// \param incompatibleKeys  See EncryptedMesh.
+    /// \param study  Its sites count as asked until they report on it.
     [[nodiscard]] std::vector<ClusterNodeStatus> statusOf(const std::vector<transport::Member>& members,
-                                                          const std::optional<StudyOffer>& offer,
-                                                          const std::set<std::string>& incompatibleKeys,
+                                                          const LeaderHeartbeat& study, const PendingKeys& pending,
                                                           double nowS) const;
+    void forgetDropouts() { m_dropouts.clear(); }  ///< See ClusterNodeStatus::dropouts.
 
 private:
     std::map<std::string, Entry> m_byName;
+    std::map<std::string, std::uint32_t> m_dropouts;  ///< By name.
 };
 
 }  // namespace gossip::remote

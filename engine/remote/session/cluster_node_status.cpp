@@ -15,15 +15,16 @@ namespace gossip {
 template <>
 struct EnumNames<NodeState> {
     using enum NodeState;
-    static constexpr std::array<std::pair<NodeState, const char*>, 9> kAll{{{idle, "idle"},
-                                                                            {downloading, "downloading"},
-                                                                            {asked, "asked"},
-                                                                            {preparing, "preparing"},
-                                                                            {prepared, "prepared"},
-                                                                            {running, "running"},
-                                                                            {ended, "ended"},
-                                                                            {refused, "refused"},
-                                                                            {absent, "absent"}}};
+    static constexpr std::array<std::pair<NodeState, const char*>, 10> kAll{{{idle, "idle"},
+                                                                             {downloading, "downloading"},
+                                                                             {asked, "asked"},
+                                                                             {preparing, "preparing"},
+                                                                             {prepared, "prepared"},
+                                                                             {running, "running"},
+                                                                             {ended, "ended"},
+                                                                             {refused, "refused"},
+                                                                             {connecting, "connecting"},
+                                                                             {absent, "absent"}}};
 };
 
 LocalizedText ClusterNodeStatus::stateText() const
@@ -44,6 +45,8 @@ LocalizedText ClusterNodeStatus::stateText() const
         return {GOSSIP_TEXT("Is training"), {}};
     case NodeState::refused:
         return {GOSSIP_TEXT("Does not take part"), {}};
+    case NodeState::connecting:
+        return {GOSSIP_TEXT("Is connecting"), {}};
     case NodeState::absent:
         return {GOSSIP_TEXT("Is not connected"), {}};
     }
@@ -52,6 +55,10 @@ LocalizedText ClusterNodeStatus::stateText() const
 
 LocalizedText ClusterNodeStatus::detailText() const
 {
+    if (metrics.problem.text.empty() && keepsDroppingOut()) {
+        return {GOSSIP_TEXT("%1 has dropped out %2 times during one training, and the study waits for it each time."),
+                {name, std::to_string(dropouts)}};
+    }
     if (!metrics.problem.text.empty() || unreachable.empty()) {
         return metrics.problem;
     }
@@ -69,6 +76,17 @@ ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const s
     return found == nodes.end() ? ClusterNodeStatus{name} : *found;
 }
 
+std::optional<double> slowestRoundTripMs(const std::vector<ClusterNodeStatus>& nodes)
+{
+    std::optional<double> slowest;
+    for (const ClusterNodeStatus& node : nodes) {
+        for (const auto& [other, milliseconds] : node.roundTripsMs) {
+            slowest = std::max(slowest.value_or(0.0), milliseconds);
+        }
+    }
+    return slowest;
+}
+
 std::string toJson(const std::vector<ClusterNodeStatus>& nodes)
 {
     using Json = nlohmann::ordered_json;
@@ -81,6 +99,7 @@ std::string toJson(const std::vector<ClusterNodeStatus>& nodes)
                           {"problem", node.metrics.problem.str()},
                           {"host", node.host},
                           {"unreachable", node.unreachable},
+                          {"round_trips_ms", node.roundTripsMs},
                           {"workers", workers},
                           {"clock_offset_ms", orNull(node.clockOffsetMs)},
                           {"clock_error_ms", orNull(node.clockErrorMs)},

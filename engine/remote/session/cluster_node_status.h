@@ -20,8 +20,9 @@ enum class NodeState : std::uint8_t {
     prepared,  ///< It waits for the other nodes.
     running,
     ended,
-    refused,  ///< It takes no part in the current run or study; see NodeMetrics::problem.
-    absent    ///< It is not connected to the leader.
+    refused,     ///< It takes no part in the current run or study; see NodeMetrics::problem.
+    connecting,  ///< It has reached the leader, and its connection is not complete yet.
+    absent       ///< It is not connected to the leader.
 };
 
 /// What a node reports about itself. Outside a run, the byte counts are 0.
@@ -36,26 +37,36 @@ struct NodeMetrics {
 
 /// One node of the cluster, as the leader sees it. NodeStatus, in contrast, describes the local Node and lists these.
 struct ClusterNodeStatus {
+    static constexpr std::size_t kMaxTimedLinks = 5;
+
     std::string name;
     std::string host = {};  ///< Its address. Only the leader knows it.
     NodeMetrics metrics = {};
     /// The connected nodes that it has no direct link to.
     std::vector<std::string> unreachable = {};
+    /// The round-trip times of its links, by the other node's name. Of more than kMaxTimedLinks, these are the slowest.
+    std::map<std::string, double> roundTripsMs = {};
+    /// How often it has lost its connection to the leader since the study last finished a training.
+    std::uint32_t dropouts = 0;
     /// The following fields are set only in cluster.json.
     std::vector<int> workers = {};                    ///< May include kServerReplica.
     std::optional<std::uint64_t> modelledBytes = {};  ///< What the network model counts for the same messages.
     std::optional<double> clockOffsetMs = {};         ///< How far the node's run clock is ahead of the local one.
     std::optional<double> clockErrorMs = {};  ///< Error bound of the offset: half the shortest of 16 round trips.
 
-    [[nodiscard]] bool isConnected() const { return metrics.state != NodeState::absent; }
+    [[nodiscard]] bool isConnected() const { return metrics.state < NodeState::connecting; }
+    [[nodiscard]] bool keepsDroppingOut() const { return dropouts >= 3; }
     /// Returns the state as it follows a node's name, such as "Is downloading the pretrained model".
     [[nodiscard]] LocalizedText stateText() const;
-    /// Returns the node's problem with its remedy, or else a note on its missing links. It may be empty.
+    /// Returns the node's problem with its remedy, or else a note on its dropouts or missing links. It may be empty.
     [[nodiscard]] LocalizedText detailText() const;
 };
 
 /// Returns the node \p name among \p nodes. If there is none, the result has the state `absent`.
 ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const std::string& name);
+
+/// Returns the longest round-trip time between any of \p nodes, or nullopt if none has been measured.
+std::optional<double> slowestRoundTripMs(const std::vector<ClusterNodeStatus>& nodes);
 
 /// Returns the contents of cluster.json in a run folder.
 std::string toJson(const std::vector<ClusterNodeStatus>& nodes);

@@ -85,6 +85,9 @@ void DistributedSession::attach(RunEngine& engine)
     });
     const WeightBalance first = computeBalance();
     m_initialWeight = first.held.weight + first.gone;
+    if (isOfStudy()) {
+        keepSitesAbreast();
+    }
     if (m_isAbandoned) {
         m_run->scheduler.requestStop();
     }
@@ -224,7 +227,7 @@ RejectReason DistributedSession::handleChannelMessage(int rank, ProcessId from, 
 void DistributedSession::answerSnapshotRequest(ProcessId from, const SnapshotRequest& request)
 {
     // A sketch reveals a small model, so there are none of a site's own data.
-    const bool mayHaveSketches = !m_commandLog->manifest.usesOwnData;
+    const bool mayHaveSketches = !isOfStudy();
     m_run->snapshots.answerRequest(from, request, mayHaveSketches);
 }
 
@@ -238,6 +241,7 @@ void DistributedSession::handleObserverReport(ProcessId from, const StatusReport
     m_run->synchronizer.catchUpWith(report);
     RemoteProcess& observer = m_roster.observers[from];
     observer.lastReportS = steadyS();
+    m_wasObserved = true;
     // An observer's report is not validated, and only two of its fields are needed: the stamp for the echo, and the
     // source, by which it asks this node for the common model.
     observer.report.stampS = report.stampS;
@@ -258,8 +262,9 @@ void DistributedSession::handleNodeReport(int rank, ProcessId from, const Status
         return;
     }
     const double arrivedS = steadyS();
-    // Before join() has finished, a first report ends no outage. A late process gets its models by rejoining.
-    if (m_phase != SessionPhase::waiting) {
+    // Before join() has finished, a first report ends no outage. A late process gets its models by rejoining. The sites
+    // of a study stay abreast, so none has to recover.
+    if (m_phase != SessionPhase::waiting && !isOfStudy()) {
         m_run->recovery.handleReport(rank, from, report, arrivedS);
     }
     node.process = from;
@@ -306,9 +311,13 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
     m_run->recovery.requestModelsIfDue();
     m_run->withChannelContext(
         [this](const ReliableChannel::CallContext& context) { m_channel.processOutgoing(context); });
+    if (isOfStudy()) {
+        keepSitesAbreast();
+    }
     if (nowS - m_lastHeartbeatS >= 1e-3 * spec().heartbeatMs) {
         m_lastHeartbeatS = nowS;
         m_channel.resendControlMessages();
+        m_run->group().directory().setPushFactor(m_roster.pushFactor());
         m_run->reports.reportSoon();
     }
     m_run->snapshots.sendRequests();
@@ -324,6 +333,19 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         report.final = m_reportedFinal;
     });
     m_ticked.notifyAll();
+}
+
+/// A training of a study may last only seconds, so an outage or a slow link could leave a site out of most of it.
+/// Therefore every site makes the same number of steps, none gets far ahead of the slowest (bounded staleness; Ho et
+/// al. 2013), and a site waits for its link instead of skipping pushes. A fault then costs time, but not accuracy.
+void DistributedSession::keepSitesAbreast()
+{
+    constexpr std::uint64_t kMaxLeadSteps = 30;  // This covers the age of a report that the leader has passed on.
+    const int ownWorker = m_role.rank;
+    const std::vector<std::uint64_t> steps = m_run->group().directory().steps();
+    const std::uint64_t allowed = std::min(stepsPerSite(sharedScenario()), std::ranges::min(steps) + kMaxLeadSteps);
+    const bool isLinkFull = m_channel.queuedCount(ownWorker) > 1;
+    m_run->scheduler.allowStepsUpTo(isLinkFull ? 0 : allowed);
 }
 
 /// Notices the processes that have disconnected or stopped reporting.
@@ -545,7 +567,8 @@ std::optional<FlatArray> DistributedSession::averageFinalModels()
 {
     const Lock lock(m_mutex);
     const bool isObserverWithoutModels = isObserver() && spec().evaluation == Evaluator::local;
-    if (m_run->group().isLocalOnlyTraining() || isObserverWithoutModels) {
+    // This averaging would go on without a node that is silent. A study needs all, and so does it itself; see NodeSite.
+    if (m_run->group().isLocalOnlyTraining() || isObserverWithoutModels || isOfStudy()) {
         m_run->finalRound.averaging.finishLocally();
         return std::nullopt;
     }
@@ -658,6 +681,12 @@ std::size_t DistributedSession::maxBodyBytes() const
 {
     const Lock lock(m_mutex);
     return m_run ? m_run->codec.maxBodyBytes() : 0;
+}
+
+bool DistributedSession::hasLostObserver() const
+{
+    const Lock lock(m_mutex);
+    return m_wasObserved && m_roster.observers.empty();
 }
 
 SessionPhase DistributedSession::phase() const

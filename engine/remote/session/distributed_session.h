@@ -12,6 +12,12 @@
 
 namespace gossip::remote {
 
+/// Returns the number of steps that each site makes in a gossip training of a study.
+inline std::uint64_t stepsPerSite(const Scenario& training)
+{
+    return training.stop.steps / std::uint64_t(training.workers.count);
+}
+
 /// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
 /// none, to its NodeNetwork or RankAgent, which delivers messages. It goes through the phases of the run, decides which
 /// messages each process may send, and calls its parts, which have no locks of their own.
@@ -88,12 +94,16 @@ public:
     /// Returns the size of the largest valid message body, or 0 while no run is attached.
     [[nodiscard]] std::size_t maxBodyBytes() const;
     [[nodiscard]] SessionPhase phase() const;
+    /// Returns true if an observer has recorded this run, and none does now.
+    [[nodiscard]] bool hasLostObserver() const;
 
 private:
     /// The attached run, and the parts of the session that exist only with it.
     struct Parts;
 
     [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
+    [[nodiscard]] bool isOfStudy() const { return m_commandLog->manifest.usesOwnData; }
+    void keepSitesAbreast() GOSSIP_REQUIRES(m_mutex);
     void updatePresence(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS) GOSSIP_REQUIRES(m_mutex);
     void setPresence(int rank, Presence state) GOSSIP_REQUIRES(m_mutex);
     void setPhase(SessionPhase phase) GOSSIP_REQUIRES(m_mutex);
@@ -135,6 +145,7 @@ private:
     FinalStatus m_reportedFinal GOSSIP_GUARDED_BY(m_mutex);
     std::optional<double> m_lastWaitEndsS GOSSIP_GUARDED_BY(m_mutex);  ///< See hurry().
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;
+    bool m_wasObserved GOSSIP_GUARDED_BY(m_mutex) = false;
     bool m_isAbandoned GOSSIP_GUARDED_BY(m_mutex) = false;
     /// The sum-weight of the local workers at attach(), including what they had lost before a checkpoint.
     double m_initialWeight GOSSIP_GUARDED_BY(m_mutex) = 0.0;

@@ -155,21 +155,6 @@ Result<void> checkTopology(const Topology& topology, bool needsAll,
     return {};
 }
 
-/// Returns how many pushes each worker receives if every worker sends one to a random peer that it reaches.
-std::vector<double> expectedPushesReceived(const Links& links, int workers)
-{
-    std::vector<double> received(std::size_t(workers), 0.0);
-    for (int from = 0; from < workers; ++from) {
-        std::vector<int> peers(received.size());
-        std::iota(peers.begin(), peers.end(), 0);
-        std::erase_if(peers, [&](int to) { return to == from || !links.works(from, to); });
-        for (const int to : peers) {
-            received[std::size_t(to)] += 1.0 / double(peers.size());
-        }
-    }
-    return received;
-}
-
 }  // namespace
 
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& nodes)
@@ -257,30 +242,6 @@ Result<void> checkLinks(const Scenario& scenario, const std::vector<ClusterNodeS
     const TopologySpec usedTopology = usesAllPairs ? TopologySpec() : scenario.topology;
     GOSSIP_TRY_ASSIGN(const Topology topology, Topology::make(usedTopology, scenario.workers.count, scenario.seed));
     return checkTopology(topology, usesAllPairs || protocol.needsFixedLinks, checkLink);
-}
-
-Scenario withBalancedPushes(Scenario scenario, const std::vector<ClusterNodeStatus>& nodes)
-{
-    constexpr double kMaxReceivedPerSent = 1.5;
-    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
-    const bool isPushGossip = mixing == MixingModel::pushes || mixing == MixingModel::pushesInTurn;
-    const bool linksAllWorkers = scenario.topology.id == TopologySpec().id;
-    const std::optional<double> probability = initialExchangeProbability(scenario.protocol);
-    if (!isPushGossip || !probability || !linksAllWorkers) {
-        return scenario;
-    }
-    const std::vector<double> received = expectedPushesReceived(Links(scenario, nodes), scenario.workers.count);
-    for (int worker = 0; worker < scenario.workers.count; ++worker) {
-        const double receivedPerSent = received[std::size_t(worker)];
-        if (receivedPerSent > kMaxReceivedPerSent) {
-            Fault morePushes;
-            morePushes.kind = FaultKind::probability;
-            morePushes.workers = {worker};
-            morePushes.probability = std::min(1.0, receivedPerSent * *probability);
-            scenario.faults.insert(scenario.faults.begin(), morePushes);
-        }
-    }
-    return scenario;
 }
 
 Result<void> checkUsesOnlyBuiltIns(const Scenario& scenario)

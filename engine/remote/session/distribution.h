@@ -29,12 +29,6 @@ std::vector<LocalizedText> distributionNotes(const Scenario& scenario, std::size
 /// without links for as long as the others connect all workers.
 Result<void> checkLinks(const Scenario& scenario, const std::vector<ClusterNodeStatus>& nodes);
 
-/// Behind firewalls, the members may reach only the leader, and hear from it too seldom to converge. This gives every
-/// worker that receives over 1.5 times as many pushes as it sends a probability that evens that out, as an entry of
-/// `faults`. It changes only push gossip among all workers.
-/// \param scenario  A result of makeDistributedScenario().
-Scenario withBalancedPushes(Scenario scenario, const std::vector<ClusterNodeStatus>& nodes);
-
 /// Fails unless \p scenario is one that a node runs for another without asking its user: it names no path, import,
 /// model file or rule in Lua.
 Result<void> checkUsesOnlyBuiltIns(const Scenario& scenario);

@@ -58,6 +58,32 @@ bool Roster::hasLostLink() const
     return (running & noLongerHeard) != 0;
 }
 
+double Roster::pushFactor() const
+{
+    constexpr double kMinImbalance = 1.5;  // The sum-weights make up for less.
+    const bool linksAllWorkers = log.run.scenario.topology.id == TopologySpec().id;
+    if (isObserver() || !linksAllWorkers) {
+        return 1.0;
+    }
+    // If each worker pushes once, to a random peer that it reaches, one worker of this node receives this many pushes.
+    double received = 0.0;
+    for (int rank = 0; rank < nodeCount(); ++rank) {
+        const bool isOwn = rank == role.rank;
+        const std::uint64_t unreachable = isOwn ? unreachableRanks() : nodeAt(rank).report.unreachableRanks;
+        const bool pushesHere = isOwn || (nodeAt(rank).isUp() && !hasRank(unreachable, role.rank));
+        const auto peers = std::ranges::count_if(rankOf, [&](int other) { return !hasRank(unreachable, other); }) - 1;
+        if (!pushesHere || peers < 1) {
+            continue;
+        }
+        auto senders = std::ranges::count(rankOf, rank);
+        if (isOwn) {
+            --senders;  // No worker pushes to itself.
+        }
+        received += double(senders) / double(peers);
+    }
+    return received > kMinImbalance ? received : 1.0;
+}
+
 bool Roster::allHaveReached(SessionPhase phase) const
 {
     return std::ranges::all_of(

@@ -83,6 +83,9 @@ struct Roster {
     [[nodiscard]] bool isHeardByLeader(int rank) const;
     /// Returns true if two running nodes that this process reaches have heard from each other, and no longer do.
     [[nodiscard]] bool hasLostLink() const;
+    /// Returns Worker::pushFactor() for this node, from the links that work now. Behind firewalls, the members may
+    /// reach only the leader, and would hear from it too seldom to converge.
+    [[nodiscard]] double pushFactor() const;
     /// Returns true if all nodes that are up have reported \p phase or a later one.
     [[nodiscard]] bool allHaveReached(SessionPhase phase) const;
     /// Returns true if this process may begin, after it has waited for the others for \p waitedS seconds.

@@ -7,7 +7,7 @@
 #include <chrono>
 #include <string_view>
 
-/// The live view of a run of the Lab. Only the leader can measure it, so it sends frames to the members. A frame
+/// The live view of a run of the Lab. Only the leader can measure all of it, so it sends frames to the members. A frame
 /// holds the whole present state, so any may be lost.
 namespace gossip {
 
@@ -21,7 +21,7 @@ public:
     using Time = std::chrono::steady_clock::time_point;
     static constexpr double kBytesPerSecond = 80'000.0;  ///< For each member. Larger frames come less often.
 
-    /// Takes every update of the leader's run. Returns a frame at most five times a second, and when the state changes.
+    /// Takes every update of the run. Returns a frame at most five times a second, and when the state changes.
     std::optional<std::string> add(const RunUpdate& update, Time now = std::chrono::steady_clock::now());
 
 private:

@@ -5,6 +5,7 @@
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/network/event_format.h"
+#include "engine/remote/transport/round_trip_meter.h"
 
 namespace gossip {
 
@@ -32,6 +33,15 @@ static void serialize(Archive& archive, LocalizedText& message)
         }
     });
     archive.require(message.arguments.size() <= kMaxArguments);
+}
+
+static void serializeRoundTrips(Archive& archive, std::map<std::string, double>& roundTripsMs)
+{
+    archive(roundTripsMs);
+    archive.require(roundTripsMs.size() <= ClusterNodeStatus::kMaxTimedLinks);
+    for (const auto& [name, milliseconds] : roundTripsMs) {
+        archive.require(milliseconds >= 0.0 && milliseconds <= 1e3 * transport::RoundTripMeter::kMaxRoundTripS);
+    }
 }
 
 /// The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
@@ -70,7 +80,8 @@ static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.su
 // The progress must lie between 0 and 1.
 static void serialize(Archive& a, NodeMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes); a.require(std::abs(v.progress.value_or(0.0) - 0.5) <= 0.5); }
-static void serialize(Archive& a, ClusterNodeStatus& v) { a(v.name, v.metrics, v.unreachable); }
+static void serialize(Archive& a, ClusterNodeStatus& v) { a(v.name, v.metrics, v.unreachable, v.dropouts);
+    serializeRoundTrips(a, v.roundTripsMs); }
 static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
 
 }  // namespace gossip
@@ -85,8 +96,8 @@ static void serialize(Archive& a, DatasetProfile& v) { a(v.layout, v.pixelStatis
     v.pixelStatistics.deviation, v.pixelStatistics.leastContrast); }
 static void serialize(Archive& a, RunManifest& v) { a(v.scenario, v.data, v.initialNodes); }
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.study, v.reachable, v.hasStart,
-    v.logDigest, v.wantsStop); }
-static void serialize(Archive& a, LeaderHeartbeat& v) { a(v.nodes, v.offer, v.attempt, v.whyStudyEnded); }
+    v.logDigest, v.wantsStop); serializeRoundTrips(a, v.roundTripsMs); }
+static void serialize(Archive& a, LeaderHeartbeat& v) { a(v.nodes, v.offer, v.attempt, v.whyStudyEnded, v.leftOut); }
 static void serialize(Archive&, DuplicateNode&) {}
 static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command); }
 static void serialize(Archive&, ShownView&) {}

@@ -39,18 +39,20 @@ inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
 struct Heartbeat {
     NodeMetrics metrics{NodeState::idle};
     std::uint64_t study = 0;  ///< The StudyOffer::id that `metrics` are about, or 0 if they are about the run.
-    std::vector<std::string> reachable = {};  ///< The nodes to which it is connected.
-    bool hasStart = false;                    ///< False if it knows only the proposal of the run.
-    std::uint64_t logDigest = 0;              ///< CommandLog::digest() of the run.
-    bool wantsStop = false;                   ///< Only for a rank of an MPI job.
+    std::vector<std::string> reachable = {};          ///< The nodes to which it is connected.
+    bool hasStart = false;                            ///< False if it knows only the proposal of the run.
+    std::uint64_t logDigest = 0;                      ///< CommandLog::digest() of the run.
+    bool wantsStop = false;                           ///< Only for a rank of an MPI job.
+    std::map<std::string, double> roundTripsMs = {};  ///< See ClusterNodeStatus.
 };
 
 /// The leader's periodic report to a member. Its envelope names the leader's run.
 struct LeaderHeartbeat {
     std::vector<ClusterNodeStatus> nodes;
-    std::optional<StudyOffer> offer = {};  ///< Only for the members of that study.
-    std::uint64_t attempt = 0;             ///< See StudyShare.
-    LocalizedText whyStudyEnded = {};      ///< After the offer has been withdrawn because of a failure.
+    std::optional<StudyOffer> offer = {};   ///< Only for the members of that study.
+    std::uint64_t attempt = 0;              ///< See StudyShare.
+    LocalizedText whyStudyEnded = {};       ///< After the offer has been withdrawn for good.
+    std::vector<std::string> leftOut = {};  ///< The members of the offer without which this attempt goes on.
 };
 
 /// What must be equal on all nodes of a run.

@@ -162,7 +162,7 @@ bool haveCommonClass(const SiteOutline& site, const SiteOutline& other)
 Result<void> checkAllSitesFit(const StudyOffer& offer, const std::vector<SiteOutline>& sites)
 {
     for (std::size_t i = 0; i < sites.size(); ++i) {
-        bool sharesClass = sites[i].goodClass.has_value();
+        bool sharesClass = sites[i].goodClass || sites.size() == 1;
         for (std::size_t k = 0; k < sites.size(); ++k) {
             GOSSIP_TRY(checkSitesFit(offer.members[i].name, sites[i], offer.members[k].name, sites[k]));
             if (!sharesClass && k != i) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/study/node_site.h"
 
+#include "engine/core/vector_ops.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/shapes.h"
 #include "engine/learning/nn/table_data.h"
@@ -77,20 +78,6 @@ std::optional<TrainedModel> withLocalModel(TrainedModel own, const LocalModel& s
     return own;
 }
 
-/// Returns the number of parts that the site trains on in \p fold. With a good class, only good parts count.
-std::size_t countTrainingParts(const study::Folds& folds, int fold)
-{
-    const std::optional<int> goodClass = folds.description().goodClass;
-    std::set<std::uint64_t> parts;
-    for (const study::Folds::Member& member : folds.site(0).members) {
-        const bool counts = !goodClass || member.partLabel == *goodClass;
-        if (member.fold != fold && counts) {
-            parts.insert(member.part);
-        }
-    }
-    return parts.size();
-}
-
 /// Returns true if another site's description is that of the site \p name in the same study as \p own.
 bool describesSameStudy(const StudyData& theirs, const StudyData& own, const std::string& name)
 {
@@ -125,37 +112,60 @@ std::array<double, 2> sharedStatistics(std::vector<double> numbers)
     return {shared.mean, shared.deviation};
 }
 
-}  // namespace
+/// How far a site has got in earlier attempts.
+struct SiteProgress {
+    std::uint32_t trainings = 0;
+    double measuredBytes = 0.0;  ///< See Study::measuredBytes.
 
-struct NodeSite::RunOutcome {
-    bool isComplete = false;  ///< True if the run has ended with the average of all sites, and none had dropped out.
-    bool hasDiverged = false;
+    void serialize(Archive& archive)
+    {
+        constexpr double kMaxBytes = 1e15;
+        archive(trainings);
+        archive.bounded(measuredBytes, 0.0, kMaxBytes);
+    }
+};
+
+/// What a site has at the end of a gossip training.
+struct GossipShare {
+    std::vector<float> parameters;
     std::uint64_t bytesSent = 0;
 
-    void serialize(Archive& archive) { archive(isComplete, hasDiverged, bytesSent); }
+    void serialize(Archive& archive) { archive(parameters, bytesSent); }
 };
+
+/// Returns the mean of the sites' parameters, or nullopt unless each has \p count finite ones.
+std::optional<std::vector<float>> meanOfShares(const std::vector<GossipShare>& shares, std::size_t count)
+{
+    std::vector<float> mean(count);
+    for (const GossipShare& share : shares) {
+        if (share.parameters.size() != count || !allFinite(share.parameters)) {
+            return std::nullopt;
+        }
+        for (std::size_t i = 0; i < count; ++i) {
+            mean[i] += share.parameters[i] / float(shares.size());
+        }
+    }
+    return mean;
+}
+
+}  // namespace
 
 struct NodeSite::GossipRun {
     std::shared_ptr<DistributedSession> session;
     std::unique_ptr<Run> run;
+
+    /// Without this, the destructor of the run would wait for the other sites.
+    ~GossipRun() { session->abandon(); }
 };
 
-Scenario withDataOnly(const Scenario& scenario)
-{
-    Scenario own;
-    own.name = scenario.name;
-    own.dataset = scenario.dataset;
-    own.dataset.partition = {};
-    return own;
-}
-
-NodeSite::NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, std::uint64_t attempt,
+NodeSite::NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, const LeaderHeartbeat& announced,
                    const StudyOptions& options)
     : Sites(options),
       m_network(network),
       m_audit(audit),
       m_consent(consent),
-      m_share{attempt, transport::randomId()}
+      m_sites(consent.offer.sitesWithout(announced.leftOut)),
+      m_share{announced.attempt, transport::randomId()}
 {}
 
 Error NodeSite::shareFailure(Error failure)
@@ -189,6 +199,11 @@ Result<std::vector<std::string>> NodeSite::exchange(const char* what, std::strin
     if (!shares || shares->size() != expectedCount) {
         return study::changedDataError();
     }
+    // Each site but the leader has sent its share and received the answer. A sum is as large as each of its terms.
+    for (std::size_t site = 1; site < m_sites.size(); ++site) {
+        const std::string& share = (*shares)[isSum ? 0 : site];
+        m_measuredBytes += double(share.size() + answer->size());
+    }
     return *shares;
 }
 
@@ -217,7 +232,9 @@ Result<StudyData> NodeSite::open(Scenario& scenario)
     m_network.setStudyState(offer, NodeState::preparing);
     Scenario own = withDataOnly(studyScenario(scenario));
     GOSSIP_TRY_ASSIGN(const std::vector<SiteOutline> outlines, gatherOutlines(own));
-    const Result<Scenario> agreed = agreeOnScenario(offer, m_self, own, outlines);
+    StudyOffer ofRemaining = offer;
+    ofRemaining.members = m_sites;
+    const Result<Scenario> agreed = agreeOnScenario(ofRemaining, m_self, own, outlines);
     if (!agreed) {
         return shareFailure(agreed.error());
     }
@@ -244,7 +261,6 @@ Result<std::vector<SiteOutline>> NodeSite::gatherOutlines(Scenario& own)
 
 Result<void> NodeSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
 {
-    constexpr std::size_t kMinParts = 5;  // Sums over fewer parts would reveal those parts.
     if (isTable(*data) && !m_consent.offer.isOfTables()) {
         return shareFailure(error(GOSSIP_TEXT("%1 has a table, and this study is on images."), {m_name}));
     }
@@ -256,17 +272,7 @@ Result<void> NodeSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
                            {m_name}};
         return Error{data->warnings.toFix.front()};
     }
-    GOSSIP_TRY_ASSIGN(const study::Folds folds, study::Folds::make(own, data));
-    for (int fold = 0; fold < folds.description().folds; ++fold) {
-        // The limit applies to what remains without the tested fold, so the message asks for more than kMinParts.
-        if (countTrainingParts(folds, fold) < kMinParts) {
-            return shareFailure(
-                error(GOSSIP_TEXT("%1 has too few good parts to take part without showing them. Have at least ten "
-                                  "different ones there, and ask again."),
-                      {m_name}));
-        }
-    }
-    return {};
+    return checkHasEnoughParts(own, data, m_name);
 }
 
 /// A site's warnings name its files and columns, so the others learn only that it has some.
@@ -284,6 +290,11 @@ Result<StudyData> NodeSite::describeAllSites()
     GOSSIP_TRY_ASSIGN(const std::vector<SiteDescription> described, gather("counts", description));
 
     all.ownSite = int(m_self);
+    for (const transport::Member& member : m_consent.offer.members) {
+        if (std::ranges::count(m_sites, member) == 0) {
+            all.missingSites.push_back(member.name);
+        }
+    }
     all.sites.clear();
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
         const Result<Study> theirs = parseStudyJson(described[site].study);
@@ -303,9 +314,11 @@ Result<void> NodeSite::prepare(Study& study)
     // A training counts as finished once it has its entry in bytesSent. A site may have been stopped before it had
     // recorded a training that the others have, so all go back to the first one that any site lacks.
     const auto unfinished = std::ranges::find(study.bytesSent, std::optional<double>());
-    GOSSIP_TRY_ASSIGN(const std::vector<std::uint32_t> finished,
-                      gather("progress", std::uint32_t(unfinished - study.bytesSent.begin())));
-    std::fill(study.bytesSent.begin() + std::ranges::min(finished), study.bytesSent.end(), std::nullopt);
+    const SiteProgress own{std::uint32_t(unfinished - study.bytesSent.begin()), study.measuredBytes.value_or(0.0)};
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteProgress> all, gather("progress", own));
+    const std::uint32_t finished = std::ranges::min(all, {}, &SiteProgress::trainings).trainings;
+    std::fill(study.bytesSent.begin() + finished, study.bytesSent.end(), std::nullopt);
+    m_measuredBytes += std::ranges::max(all, {}, &SiteProgress::measuredBytes).measuredBytes;
 
     const std::shared_ptr<study::Gaussians>& gaussians = m_folds.gaussians();
     if (!gaussians) {
@@ -313,8 +326,10 @@ Result<void> NodeSite::prepare(Study& study)
     }
     // After the folds comes kAllData, if the exported model is trained on all data.
     for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
+        const double bytesBefore = m_measuredBytes;
         GOSSIP_TRY_ASSIGN(const std::vector<std::string> total,
                           exchange("covariance", toBytes(gaussians->sum(fold)), /*isSum=*/true));
+        m_poolingBytes = m_measuredBytes - bytesBefore;
         const std::optional<CovarianceSum> pooled = fromBytes<CovarianceSum>(total.front());
         if (!pooled || !gaussians->setPooled(fold, *pooled)) {
             return study::changedDataError();
@@ -329,7 +344,7 @@ Result<double> NodeSite::train(const Study& study, study::Training training)
         return trainByGossip(study, training.fold);
     }
     GOSSIP_TRY_ASSIGN(const study::TrainedArm local, trainHere(study, training, m_self));
-    if (study.data.sharesLocalModels && training.fold != kAllData) {
+    if (study.hasSites() && study.data.sharesLocalModels && training.fold != kAllData) {
         GOSSIP_TRY(exchangeLocalModels(study, training.fold, local.model));
     }
     // Training alone causes no traffic.
@@ -341,43 +356,31 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
     if (m_folds.gaussians() && !m_folds.gaussians()->prepare(StudyArm::gossip, fold, m_options.shouldContinue)) {
         return study::stoppedError();
     }
-    while (true) {  // A run from which a site has dropped out is repeated.
-        GOSSIP_TRY_ASSIGN(const RunOutcome own, runOnce(study, fold));
-        GOSSIP_TRY_ASSIGN(const std::vector<RunOutcome> all, gather("end of a run", own));
-        if (std::ranges::any_of(all, &RunOutcome::hasDiverged)) {
-            return shareFailure(study::divergedError());
-        }
-        if (std::ranges::all_of(all, &RunOutcome::isComplete)) {
-            // Gossip is also charged for the covariance sums that prepare() has exchanged for this fold.
-            std::size_t sumBytes = 0;
-            if (m_folds.gaussians()) {
-                sumBytes = CovarianceSum::bytes(m_folds.data().features->shape.channels);
-            }
-            double bytes = study::poolingBytes(sumBytes, m_sites.size());
-            for (const RunOutcome& site : all) {
-                bytes += double(site.bytesSent);
-            }
-            return bytes;
-        }
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<GossipRun> started, startGossipRun(study, fold));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, awaitOwnModel(*started->run));
+    NodeMetrics counts;
+    started->session->fillByteCounts(counts);
+    const GossipShare own{model.parameters, counts.exchangeBytes + counts.measuringBytes};
+    // The run lives until all have got here, because a site that is behind still needs its reports.
+    const double bytesBefore = m_measuredBytes;
+    GOSSIP_TRY_ASSIGN(const std::vector<GossipShare> all, gather("model after gossip", own));
+    const std::optional<std::vector<float>> mean = meanOfShares(all, own.parameters.size());
+    if (!mean) {
+        return study::changedDataError();
     }
+    model.parameters = *mean;
+    GOSSIP_TRY(
+        study::writeFoldModel(model, study.scenario, study::modelPath(m_options.folder, {StudyArm::gossip, fold}, 0)));
+    m_network.forgetDropouts();
+    for (const GossipShare& site : all) {
+        m_measuredBytes += double(site.bytesSent);
+    }
+    return m_measuredBytes - bytesBefore + m_poolingBytes;
 }
 
-Result<Scenario> NodeSite::agreeOnLinks(const Scenario& scenario)
+Result<std::unique_ptr<NodeSite::GossipRun>> NodeSite::startGossipRun(const Study& study, int fold)
 {
-    GOSSIP_TRY_ASSIGN(const Scenario distributed, makeDistributedScenario(scenario, scenario.workers.names));
-    // All sites must arrive at the same scenario, although each sees the links at another moment.
-    const std::vector<std::string> ownMissing = nodeNamed(m_network.status().nodes, m_name).unreachable;
-    GOSSIP_TRY_ASSIGN(const auto missing, gather("missing links", ownMissing));
-    std::vector<ClusterNodeStatus> nodes;
-    for (std::size_t site = 0; site < m_sites.size(); ++site) {
-        nodes.push_back({.name = m_sites[site].name, .unreachable = missing[site]});
-    }
-    return withBalancedPushes(distributed, nodes);
-}
-
-Result<NodeSite::GossipRun> NodeSite::startGossipRun(const Study& study, int fold)
-{
-    // The run is short, and a site learns from the reports how far all are with their common budget of steps.
+    // A site learns from the reports how far the others are; see DistributedSession::keepSitesAbreast().
     constexpr double kReportEveryMs = 100.0;
     const DatasetPtr data = m_folds.trainingSet(fold);
     FoldProfile profile = profileFold(*data);
@@ -392,69 +395,42 @@ Result<NodeSite::GossipRun> NodeSite::startGossipRun(const Study& study, int fol
     scenario.nodes.heartbeatMs = kReportEveryMs;
     // A run of a study has no observer, so each site evaluates its own model.
     scenario.nodes.evaluation = Evaluator::local;
-    GOSSIP_TRY_ASSIGN(Scenario distributed, agreeOnLinks(scenario));
+    GOSSIP_TRY_ASSIGN(Scenario distributed, makeDistributedScenario(scenario, scenario.workers.names));
     RunManifest manifest{.scenario = toJson(distributed), .data = *pooled, .usesOwnData = true};
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
         manifest.initialNodes[m_sites[site].name] = profiles[site].process;
     }
     const std::uint64_t runId = m_share.attempt + m_share.step;  // It is the same at all sites.
     GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr log, CommandLog::create(runId, manifest));
-    GossipRun started;
-    started.session = m_network.createSession(SessionKind::study, log, m_sites);
+    const auto session = m_network.createSession(SessionKind::study, log, m_sites);
+    auto started = std::make_unique<GossipRun>();
+    started->session = session;
     // The shared scenario has no local paths. They are restored only now, so that they stay out of the manifest.
     distributed.dataset = scenario.dataset;
-    GOSSIP_TRY_ASSIGN(started.run, startDistributedRun(started.session, distributed, data, {}));
+    GOSSIP_TRY_ASSIGN(started->run, startDistributedRun(session, distributed, data, {}));
     return started;
 }
 
-NodeSite::RunOutcome NodeSite::watchRun(Run& run) const
+Result<TrainedModel> NodeSite::awaitOwnModel(Run& run)
 {
-    const bool isLeader = m_self == 0;
-    RunOutcome outcome{.isComplete = true};
     RunUpdate update;
+    WorkerStatus own;
     waitUntil([&] {
-        const bool hasEnded = run.hasEnded();
         run.drain(update);
-        // Only the leader has a link to every site, so only there does a silent site mean that it has dropped out.
-        const bool hasSilentSite = std::ranges::count(update.delta.events, EventKind::nodeSilent, &Event::kind) > 0;
-        if (isLeader && hasSilentSite) {
-            outcome.isComplete = false;
-        }
-        outcome.hasDiverged = update.status.workers[m_self].state == WorkerState::diverged;
-        return hasEnded || outcome.hasDiverged || !m_options.shouldContinue();
+        own = update.status.workers[m_self];
+        const bool isDone = own.steps >= stepsPerSite(run.scenario()) || own.state == WorkerState::diverged;
+        return isDone || run.hasEnded() || !m_options.shouldContinue();
     });
-    return outcome;
-}
-
-Result<NodeSite::RunOutcome> NodeSite::runOnce(const Study& study, int fold)
-{
-    GOSSIP_TRY_ASSIGN(const GossipRun started, startGossipRun(study, fold));
-    const auto& [session, run] = started;
-    RunOutcome outcome = watchRun(*run);
-    if (!run->hasEnded()) {
-        session->abandon();
-        // A divergence is returned as an outcome, so that this site still reaches the gather() in trainByGossip() and
-        // all sites fail for the same reason.
-        if (outcome.hasDiverged) {
-            return outcome;
-        }
+    if (!m_options.shouldContinue()) {
         return study::stoppedError();
     }
-    const Summary& summary = run->wait();
-    if (summary.stoppedBy == StoppedBy::error) {
-        return Error{summary.reason};
+    if (own.state == WorkerState::diverged) {
+        return shareFailure(study::divergedError());
     }
-    const Result<TrainedModel> model = run->trainedModel({});
-    const bool hasAverageOfAll = summary.outcome == RunState::finished && model && model->missingSites.empty();
-    outcome.isComplete = outcome.isComplete && hasAverageOfAll;
-    if (outcome.isComplete) {
-        GOSSIP_TRY(study::writeFoldModel(*model, study.scenario,
-                                         study::modelPath(m_options.folder, {StudyArm::gossip, fold}, 0)));
+    if (run.hasEnded() && run.wait().stoppedBy == StoppedBy::error) {
+        return Error{run.wait().reason};
     }
-    NodeMetrics counts;
-    session->fillByteCounts(counts);
-    outcome.bytesSent = counts.exchangeBytes;
-    return outcome;
+    return run.trainedModel({int(m_self)});
 }
 
 /// Only the model of a site that lacks a kind of defect is tested elsewhere, so the other sites send an empty one.

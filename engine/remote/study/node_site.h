@@ -7,9 +7,6 @@
 
 namespace gossip::remote {
 
-/// Returns what a site brings to a study: the name and the data of \p scenario. The sites agree on the rest.
-Scenario withDataOnly(const Scenario& scenario);
-
 /// One attempt at a study on several PCs, at one of its sites. All sites run this same program on their own data, and
 /// meet in the gossip runs and in exchange(), which carries every gather() and the covariance sums of prepare(). Every
 /// such call is something that leaves this PC; all that arrives is untrusted, and cannot choose samples, rates or a
@@ -18,8 +15,9 @@ Scenario withDataOnly(const Scenario& scenario);
 class NodeSite final : public study::Sites {
 public:
     /// All references must outlive this object.
+    /// \param announced  Gives the attempt and the sites that are left out, of which this must not be one.
     /// \param options  Its `shouldContinue` must return false once the attempt is over.
-    NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, std::uint64_t attempt,
+    NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, const LeaderHeartbeat& announced,
              const StudyOptions& options);
 
     Result<StudyData> open(Scenario& scenario) override;
@@ -27,12 +25,12 @@ public:
     [[nodiscard]] int concurrentTrainings() const override { return 1; }
     Result<double> train(const Study& study, study::Training training) override;
     Result<std::vector<study::SiteStatistics>> test(const Study& study) override;
+    [[nodiscard]] std::optional<double> measuredBytes() const override { return m_measuredBytes; }
 
     /// Returns the reason of a failure if the other sites may know it, and otherwise an empty text.
     [[nodiscard]] const LocalizedText& sharedFailure() const { return m_sharedFailure; }
 
 private:
-    struct RunOutcome;
     struct GossipRun;
 
     /// All-gather: contributes \p own, and returns the contributions of all sites. It waits for as long as that takes.
@@ -46,12 +44,9 @@ private:
     Result<StudyData> describeAllSites();
     /// Returns the bytes that all sites have sent.
     Result<double> trainByGossip(const Study& study, int fold);
-    Result<RunOutcome> runOnce(const Study& study, int fold);
-    Result<GossipRun> startGossipRun(const Study& study, int fold);
-    /// Distributes \p scenario over the sites, and balances its pushes for the links that work.
-    Result<Scenario> agreeOnLinks(const Scenario& scenario);
-    /// Blocks until \p run ends, this site's worker diverges, or the attempt is over.
-    [[nodiscard]] RunOutcome watchRun(Run& run) const;
+    Result<std::unique_ptr<GossipRun>> startGossipRun(const Study& study, int fold);
+    /// Blocks until this site has made its steps, and returns its model. Fails if that diverges or the attempt is over.
+    Result<TrainedModel> awaitOwnModel(Run& run);
     Result<void> exchangeLocalModels(const Study& study, int fold, const TrainedModel& own);
     /// Lets the other sites know the reason of \p failure, and returns it.
     Error shareFailure(Error failure);
@@ -59,11 +54,13 @@ private:
     NodeNetwork& m_network;
     AuditLog& m_audit;
     const Consent& m_consent;
-    const std::vector<transport::Member>& m_sites = m_consent.offer.members;
+    const std::vector<transport::Member> m_sites;  ///< Those that take part in this attempt.
     const std::string m_name = m_network.ownName();
     const std::size_t m_self =
         std::size_t(std::ranges::find(m_sites, m_name, &transport::Member::name) - m_sites.begin());
-    StudyShare m_share;  ///< Of the next step.
+    StudyShare m_share;            ///< Of the next step.
+    double m_measuredBytes = 0.0;  ///< All sites arrive at the same number.
+    double m_poolingBytes = 0.0;   ///< The traffic for the covariance of one fold, which counts for its training.
     LocalizedText m_sharedFailure;
 };
 

@@ -38,12 +38,17 @@ LocalizedText unexplainedFailureText(const std::string& nodeName)
     return {GOSSIP_TEXT("%1 cannot go on with the study. Its own screen says why."), {nodeName}};
 }
 
-bool haveAllSitesEnded(const StudyOffer& offer, const std::vector<ClusterNodeStatus>& nodes)
+bool haveAllSitesEnded(const std::vector<transport::Member>& sites, const std::vector<ClusterNodeStatus>& nodes)
 {
-    return std::ranges::all_of(nodes, [&offer](const ClusterNodeStatus& node) {
-        const bool isSite = std::ranges::count(offer.members, node.name, &transport::Member::name) > 0;
-        return !isSite || node.metrics.state == NodeState::ended || node.metrics.state == NodeState::refused;
+    return std::ranges::all_of(sites, [&nodes](const transport::Member& site) {
+        const NodeState state = nodeNamed(nodes, site.name).metrics.state;
+        return state == NodeState::ended || state == NodeState::refused;
     });
+}
+
+LocalizedText wentOnWithoutText()
+{
+    return {GOSSIP_TEXT("The study has gone on without this PC. The leader can ask for a new one."), {}};
 }
 
 bool isAnyNodeReportingOn(const StudyOffer& offer, const NodeTable& table)
@@ -55,18 +60,29 @@ bool isAnyNodeReportingOn(const StudyOffer& offer, const NodeTable& table)
 bool isSameFolder(const std::string& first, const std::string& second)
 {
     std::error_code unreadable;
-    return first == second || std::filesystem::equivalent(first, second, unreadable);
+    return absolutePath(first, ".") == absolutePath(second, ".") ||
+           std::filesystem::equivalent(first, second, unreadable);
 }
 
 }  // namespace
 
-SiteConsent::SiteConsent(NodeNetwork& network, AuditLog& audit, std::string path)
+SiteConsent::SiteConsent(NodeNetwork& network, AuditLog& audit, const std::string& nodeFolder)
     : m_network(network),
       m_audit(audit),
-      m_path(std::move(path))
+      m_path(pathIn(nodeFolder)),
+      m_approval(readApproval(nodeFolder))
+{}
+
+std::optional<SiteConsent::Approval> SiteConsent::readApproval(const std::string& nodeFolder)
 {
     constexpr std::size_t kMaxBytes = 16'000'000;
-    m_approval = fromBytes<Approval>(platform::readFile(m_path, kMaxBytes).value_or(""));
+    return fromBytes<Approval>(platform::readFile(pathIn(nodeFolder), kMaxBytes).value_or(""));
+}
+
+bool SiteConsent::isOnRecord(const std::string& studyFolder, const std::string& nodeFolder)
+{
+    const std::optional<Approval> approval = readApproval(nodeFolder);
+    return approval && isSameFolder(approval->folder, studyFolder);
 }
 
 std::string SiteConsent::approvedFolder(const NodeStatus& status) const
@@ -106,13 +122,17 @@ Result<Study> SiteConsent::unlessBusy(const std::function<Result<Study>()>& work
 
 Result<SiteConsent::Approval> SiteConsent::approve(const Consent& consent, const StudyOptions& options)
 {
+    // This PC may have been killed while it read its data for the earlier study, which may have the same folder.
+    if (const std::optional<Approval> earlier = currentApproval()) {
+        removeUnlessBegun(earlier->folder);
+    }
     std::error_code unreadable;
     if (std::filesystem::exists(options.folder, unreadable) && !std::filesystem::is_empty(options.folder, unreadable)) {
         return error(GOSSIP_TEXT("%1 already exists and was not changed. Move it away, or choose another name."),
                      {options.folder});
     }
     const Scenario own = withDataOnly(options.scenario.value());
-    const Approval approval{consent, absolutePath(options.folder, "."), toJson(own)};
+    const Approval approval{consent, absolutePath(options.folder, "."), toJson(own), pricesJson(options.prices)};
     GOSSIP_TRY(m_audit.write({.sender = consent.offer.members.front().name,
                               .request = "study",
                               .outcome = "accepted",
@@ -148,6 +168,46 @@ void SiteConsent::decline()
     forget();
 }
 
+Result<void> SiteConsent::goOnWithout(const std::string& site)
+{
+    const std::string self = m_network.ownName();
+    const Lock lock(m_mutex);
+    if (!m_approval || m_approval->consent.offer.members.front().name != self) {
+        return error(GOSSIP_TEXT("This PC leads no unfinished study."));
+    }
+    Approval approval = *m_approval;
+    if (site == self || std::ranges::count(approval.consent.offer.members, site, &transport::Member::name) == 0) {
+        return error(GOSSIP_TEXT("No other site of this study is called %1."), {site});
+    }
+    if (std::ranges::count(approval.leftOut, site) == 0) {
+        approval.leftOut.push_back(site);
+        GOSSIP_TRY(platform::writeFileAtomically(m_path, toBytes(approval), platform::FileReaders::owner));
+        m_approval = approval;
+    }
+    return {};
+}
+
+void SiteConsent::announceSites()
+{
+    const std::optional<Approval> approval = currentApproval();
+    if (!approval || !m_network.status().isLeader) {
+        return;
+    }
+    const StudyOffer& offer = approval->consent.offer;
+    const std::vector<transport::Member> members = m_network.members();
+    std::vector<std::string> leftOut = approval->leftOut;
+    for (const transport::Member& site : offer.sitesWithout(approval->leftOut)) {
+        const bool wasRemoved = std::ranges::count(members, site) == 0;
+        if (wasRemoved) {
+            leftOut.push_back(site.name);
+        }
+    }
+    const LeaderHeartbeat announced = m_network.leaderHeartbeat();
+    if (announced.offer != offer || announced.leftOut != leftOut) {
+        m_network.announceStudy(offer, leftOut);
+    }
+}
+
 std::optional<SiteConsent::Approval> SiteConsent::currentApproval() const
 {
     const Lock lock(m_mutex);
@@ -173,9 +233,7 @@ Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& opt
     const StudyOffer& offer = approval.consent.offer;
     const bool isLeader = m_network.status().isLeader;
     m_network.setStudyState(offer, NodeState::preparing);
-    if (isLeader) {
-        m_network.announceStudy(offer);
-    }
+    announceSites();
     const Outcome outcome = makeAttempts(approval, options);
     const Ending* ending = std::get_if<Ending>(&outcome);
     if (ending) {
@@ -204,12 +262,13 @@ void SiteConsent::withdrawOffer(const StudyOffer& offer, const Ending* ending)
     constexpr double kLastSharesS = 30.0;
     constexpr double kLastHeartbeatS = 2.0;
     if (ending) {
-        m_network.announceStudy(std::nullopt, ending->shared);
+        m_network.withdrawStudy(ending->shared);
     } else {
         // A site may still lack the answer to its last share, which the leader repeats only while the offer stands. A
         // study that has failed or is paused needs no more answers.
-        waitUntil([&] { return haveAllSitesEnded(offer, m_network.status().nodes); }, kLastSharesS);
-        m_network.announceStudy(std::nullopt);
+        const std::vector<transport::Member> sites = offer.sitesWithout(m_network.leaderHeartbeat().leftOut);
+        waitUntil([&] { return haveAllSitesEnded(sites, m_network.status().nodes); }, kLastSharesS);
+        m_network.withdrawStudy(wentOnWithoutText());  // Only a site that has not ended reads this.
     }
     waitUntil([&] { return !isAnyNodeReportingOn(offer, m_network.table()); }, kLastHeartbeatS);
 }
@@ -222,48 +281,53 @@ SiteConsent::Outcome SiteConsent::makeAttempts(const Approval& approval, const S
         return Ending::finalFor(missingBackboneError(name).message);
     }
     const Result<Scenario> own = parseScenario(approval.scenario);
-    if (!own) {
-        return Ending{.error = own.error(), .isFinal = true, .shared = unexplainedFailureText(name)};
+    const Result<ProductionAssumptions> prices = parsePrices(approval.prices, m_path);
+    if (!own || !prices) {
+        return Ending{
+            .error = own ? prices.error() : own.error(), .isFinal = true, .shared = unexplainedFailureText(name)};
     }
+    StudyOptions options = given;
+    options.folder = approval.folder;
+    options.scenario = *own;
+    options.prices = *prices;
+    options.falseAlarmRate = offer.falseAlarmRate;
     // An interrupted attempt comes back to findEnding(), which sorts out the cause. A stop by the user here or at the
-    // leader pauses the study. A refusal or a removed site ends it. If it finds nothing, the next attempt begins.
+    // leader pauses the study, and a refusal ends it. If it finds nothing, the next attempt begins.
     while (true) {
-        if (std::optional<Ending> ending = findEnding(offer, given)) {
+        const LeaderHeartbeat announced = m_network.leaderHeartbeat();
+        if (std::optional<Ending> ending = findEnding(offer, announced, options)) {
             return *ending;
         }
-        if (std::optional<Outcome> outcome = attemptOnce(approval, *own, given)) {
+        if (std::optional<Outcome> outcome = attemptOnce(approval, announced, options)) {
             return std::move(*outcome);
         }
     }
 }
 
-std::optional<SiteConsent::Outcome> SiteConsent::attemptOnce(const Approval& approval, const Scenario& own,
+std::optional<SiteConsent::Outcome> SiteConsent::attemptOnce(const Approval& approval, const LeaderHeartbeat& announced,
                                                              const StudyOptions& given)
 {
     const StudyOffer& offer = approval.consent.offer;
-    const std::uint64_t attempt = m_network.leaderHeartbeat().attempt;
     std::atomic<bool> wasInterrupted = false;
     std::atomic<double> nextCheckS = 0.0;  // The computations ask far more often than anything can change.
     StudyOptions options = given;
-    options.folder = approval.folder;
-    options.falseAlarmRate = offer.falseAlarmRate;
     // given.shouldContinue() only tells whether the user has stopped. findEnding() asks it, so this includes it.
     options.shouldContinue = [&] {
         constexpr double kCheckEveryS = 0.05;
         const double nowS = transport::steadyS();
         if (!wasInterrupted && nowS >= nextCheckS) {
             nextCheckS = nowS + kCheckEveryS;
-            wasInterrupted = findEnding(offer, given) || m_network.leaderHeartbeat().attempt != attempt;
+            announceSites();
+            const LeaderHeartbeat latest = m_network.leaderHeartbeat();
+            wasInterrupted = findEnding(offer, latest, given) || latest.attempt != announced.attempt;
         }
         return !wasInterrupted;
     };
     if (isStudyFolder(options.folder)) {
         options.scenario.reset();  // The study in the folder resumes.
-    } else {
-        options.scenario = own;
     }
     removeUnlessBegun(options.folder);
-    NodeSite site(m_network, m_audit, approval.consent, attempt, options);
+    NodeSite site(m_network, m_audit, approval.consent, announced, options);
     const Result<Study> study = drive(site, options);
     if (study) {
         return *study;
@@ -279,7 +343,8 @@ std::optional<SiteConsent::Outcome> SiteConsent::attemptOnce(const Approval& app
     return ending;
 }
 
-std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& offer, const StudyOptions& options) const
+std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& offer, const LeaderHeartbeat& leader,
+                                                           const StudyOptions& options) const
 {
     const NodeStatus status = m_network.status();
     if (!hasApproval()) {
@@ -291,13 +356,7 @@ std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& off
     if (status.needsCode) {
         return Ending::finalFor(status.problem);
     }
-    const std::vector<transport::Member> members = m_network.members();
-    for (const transport::Member& site : offer.members) {
-        if (std::ranges::find(members, site) == members.end()) {
-            return Ending::finalFor(
-                {GOSSIP_TEXT("%1 was removed, so the study has ended. The leader can ask for a new one."),
-                 {site.name}});
-        }
+    for (const transport::Member& site : offer.sitesWithout(leader.leftOut)) {
         const NodeMetrics reported = nodeNamed(status.nodes, site.name).metrics;
         // Only the leader acts on a refusal. It withdraws the offer, and the members learn the reason
         // below, from whyStudyEnded.
@@ -305,15 +364,18 @@ std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& off
             return Ending::finalFor(reported.problem);
         }
     }
-    const LeaderHeartbeat leader = m_network.leaderHeartbeat();
     if (leader.offer == offer) {
+        if (std::ranges::count(leader.leftOut, status.self) > 0) {
+            return Ending{.error = {wentOnWithoutText()}, .isFinal = true};
+        }
         return std::nullopt;
     }
     if (!leader.offer && !leader.whyStudyEnded.text.empty()) {
         return Ending::finalFor(leader.whyStudyEnded);
     }
-    return Ending{.error = error(GOSSIP_TEXT("%1 has stopped the study. It goes on here when it is continued there."),
-                                 {offer.members.front().name})};
+    return Ending{.error =
+                      error(GOSSIP_TEXT("%1 is not running the study now. It goes on here if it is continued there."),
+                            {offer.members.front().name})};
 }
 
 }  // namespace gossip::remote

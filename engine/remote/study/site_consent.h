@@ -14,22 +14,32 @@ namespace gossip::remote {
 class SiteConsent {
 public:
     /// The first two arguments must outlive this object.
-    SiteConsent(NodeNetwork& network, AuditLog& audit, std::string path);
+    SiteConsent(NodeNetwork& network, AuditLog& audit, const std::string& nodeFolder);
 
+    [[nodiscard]] static std::string pathIn(const std::string& nodeFolder) { return nodeFolder + "/consent"; }
+    /// See hasConsentFor().
+    [[nodiscard]] static bool isOnRecord(const std::string& studyFolder, const std::string& nodeFolder);
     /// See NodeStatus::approvedFolder.
     [[nodiscard]] std::string approvedFolder(const NodeStatus& status) const;
+    [[nodiscard]] bool hasApproval() const;
     Result<Study> takePart(const Consent& consent, const StudyOptions& options);
     Result<Study> resume(const StudyOptions& options);
     void decline();
+    Result<void> goOnWithout(const std::string& site);
 
 private:
     /// The contents of the file.
     struct Approval {
         Consent consent;
         std::string folder;
-        std::string scenario;  ///< As JSON, for as long as the folder has none.
+        std::string scenario;                   ///< As JSON, for as long as the folder has none.
+        std::string prices;                     ///< Likewise.
+        std::vector<std::string> leftOut = {};  ///< Only on the leader; see goOnWithout().
 
-        void serialize(Archive& archive) { archive(consent.offer, consent.sharesLocalModel, folder, scenario); }
+        void serialize(Archive& archive)
+        {
+            archive(consent.offer, consent.sharesLocalModel, folder, scenario, prices, leftOut);
+        }
     };
     /// Why a study does not go on.
     struct Ending {
@@ -42,6 +52,7 @@ private:
     };
     using Outcome = std::variant<Study, Ending>;  ///< The complete study, or why there is none.
 
+    [[nodiscard]] static std::optional<Approval> readApproval(const std::string& nodeFolder);
     /// Fails without calling \p work while another study runs.
     Result<Study> unlessBusy(const std::function<Result<Study>()>& work);
     /// Records the consent in the audit log and in the file, in place of an earlier one.
@@ -51,13 +62,16 @@ private:
     Outcome makeAttempts(const Approval& approval, const StudyOptions& given);
     /// Returns nullopt if the attempt was interrupted, by a new attempt or by something that findEnding() reports. Any
     /// other failure is a final ending.
-    std::optional<Outcome> attemptOnce(const Approval& approval, const Scenario& own, const StudyOptions& given);
+    std::optional<Outcome> attemptOnce(const Approval& approval, const LeaderHeartbeat& announced,
+                                       const StudyOptions& given);
+    /// On the leader, announces the study, and again whenever a site has been left out or removed.
+    void announceSites();
     /// Returns why the study cannot go on now, or nullopt if it can.
-    [[nodiscard]] std::optional<Ending> findEnding(const StudyOffer& offer, const StudyOptions& options) const;
+    [[nodiscard]] std::optional<Ending> findEnding(const StudyOffer& offer, const LeaderHeartbeat& leader,
+                                                   const StudyOptions& options) const;
     /// \param ending  Null if the study is complete.
     void withdrawOffer(const StudyOffer& offer, const Ending* ending);
     [[nodiscard]] std::optional<Approval> currentApproval() const;
-    [[nodiscard]] bool hasApproval() const;
     void forget();
 
     NodeNetwork& m_network;

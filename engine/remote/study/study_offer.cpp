@@ -4,7 +4,9 @@
 #include "engine/core/archive.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/nn/model_catalog.h"
-#include "engine/study/study.h"
+#include "engine/study/folds.h"
+
+#include <set>
 
 namespace gossip {
 namespace {
@@ -39,6 +41,20 @@ std::string partnerNames(const StudyOffer& offer, const std::string& self)
     return commaSeparated(names);
 }
 
+/// Returns the number of parts that the site trains on in \p fold. With a good class, only good parts count.
+std::size_t countTrainingParts(const study::Folds& folds, int fold)
+{
+    const std::optional<int> goodClass = folds.description().goodClass;
+    std::set<std::uint64_t> parts;
+    for (const study::Folds::Member& member : folds.site(0).members) {
+        const bool counts = !goodClass || member.partLabel == *goodClass;
+        if (member.fold != fold && counts) {
+            parts.insert(member.part);
+        }
+    }
+    return parts.size();
+}
+
 }  // namespace
 
 Result<StudyRecipe> recipeOf(const Scenario& proposal)
@@ -52,6 +68,39 @@ Result<StudyRecipe> recipeOf(const Scenario& proposal)
         return error(GOSSIP_TEXT("A study on several PCs trains only the models that Gossip Lab proposes."));
     }
     return byModel.at(model.id);
+}
+
+Scenario withDataOnly(const Scenario& scenario)
+{
+    Scenario own;
+    own.name = scenario.name;
+    own.dataset = scenario.dataset;
+    own.dataset.partition = {};
+    return own;
+}
+
+Result<void> checkHasEnoughParts(const Scenario& scenario, const DatasetPtr& data, const std::string& self)
+{
+    constexpr std::size_t kMinParts = 5;
+    GOSSIP_TRY_ASSIGN(const study::Folds folds, study::Folds::make(withDataOnly(scenario), data));
+    for (int fold = 0; fold < folds.description().folds; ++fold) {
+        // The limit applies to what remains without the tested fold, so the message asks for more than kMinParts.
+        if (countTrainingParts(folds, fold) < kMinParts) {
+            return error(GOSSIP_TEXT("%1 has too few good parts to take part without revealing them. It needs at least "
+                                     "ten different ones."),
+                         {self});
+        }
+    }
+    return {};
+}
+
+std::vector<transport::Member> StudyOffer::sitesWithout(const std::vector<std::string>& leftOut) const
+{
+    std::vector<transport::Member> sites = members;
+    std::erase_if(sites, [&](const transport::Member& site) {
+        return site != members.front() && std::ranges::count(leftOut, site.name) > 0;
+    });
+    return sites;
 }
 
 void StudyOffer::serialize(Archive& archive)
@@ -70,7 +119,11 @@ ConsentText describeConsent(const StudyOffer& offer, const std::string& self)
     text.sections = {
         {.heading = {GOSSIP_TEXT("Stays on this PC"), {}}, .text = {wording.stays, {}}},
         {.heading = {GOSSIP_TEXT("Is sent to %1"), {partnerNames(offer, self)}}, .text = {wording.isSent, {}}},
-        {.heading = {GOSSIP_TEXT("Your risk"), {}}, .text = {kRemainingRisk, {}}}};
+        {.heading = {GOSSIP_TEXT("Your risk"), {}}, .text = {kRemainingRisk, {}}},
+        {.heading = {GOSSIP_TEXT("If a PC fails"), {}},
+         .text = {GOSSIP_TEXT("The study waits for it. It can go on with fewer partners under this consent, but not "
+                              "without %1."),
+                  {offer.members.front().name}}}};
     text.secondTest = {GOSSIP_TEXT("Also test our model on their defects, and theirs on ours"), {}};
     return text;
 }

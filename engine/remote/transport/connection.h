@@ -4,6 +4,7 @@
 #include "engine/core/platform/sockets.h"
 #include "engine/remote/transport/buffer_pool.h"
 #include "engine/remote/transport/frames.h"
+#include "engine/remote/transport/round_trip_meter.h"
 #include "engine/remote/transport/send_budget.h"
 #include "engine/remote/transport/socket.h"
 #include "engine/remote/transport/wire.h"
@@ -54,6 +55,7 @@ public:
     int descriptor = -1;  ///< File descriptor of an accepted connection; -1 for an outgoing one.
     /// The peer's first KeepAlive. Before it arrives, only the lane is known, and only on the connecting side.
     KeepAlive peer;
+    RoundTripMeter meter;
     double openedS = steadyS();
     double lastReceivedS = openedS;
     bool isBroken = false;  ///< If true, nothing more is sent on this connection.

@@ -121,8 +121,10 @@ void ConnectionTable::send(ProcessId to, Lane lane, WireMessage message)
 
 void ConnectionTable::sendKeepAlive(Connection& connection) const
 {
-    connection.send(
-        KeepAlive{.process = m_nonce, .lane = connection.peer.lane, .port = std::uint16_t(port), .join = joinRequest});
+    KeepAlive keepAlive{
+        .process = m_nonce, .lane = connection.peer.lane, .port = std::uint16_t(port), .join = joinRequest};
+    connection.meter.stamp(keepAlive, steadyS());
+    connection.send(keepAlive);
 }
 
 std::optional<PeerInfo> ConnectionTable::peerInfoOf(const Connection& connection) const
@@ -131,8 +133,11 @@ std::optional<PeerInfo> ConnectionTable::peerInfoOf(const Connection& connection
     if (member == nullptr || !connection.hasGreeted() || connection.peer.process == m_process) {
         return std::nullopt;
     }
-    return PeerInfo{
-        .process = connection.peer.process, .name = member->name, .key = member->key, .host = connection.host};
+    return PeerInfo{.process = connection.peer.process,
+                    .name = member->name,
+                    .key = member->key,
+                    .host = connection.host,
+                    .roundTripS = connection.meter.roundTripS()};
 }
 
 std::map<ProcessId, PeerInfo> ConnectionTable::connectedPeers() const

@@ -78,6 +78,17 @@ std::vector<Member> EncryptedMesh::members() const
     return m_membership.members;
 }
 
+std::set<std::string> EncryptedMesh::greetedKeys() const
+{
+    std::set<std::string> keys;
+    for (const Member& member : m_membership.members) {
+        if (m_connections.controlConnection(member.key)) {
+            keys.insert(member.key);
+        }
+    }
+    return keys;
+}
+
 /// The name and the key are empty until the leader has been found.
 Member EncryptedMesh::knownLeader() const
 {
@@ -134,7 +145,8 @@ void EncryptedMesh::answerHandshakes()
         const std::string key(request.back().to_string_view());
         const bool isAdmitted = isLeader() || m_membership.find(key) != nullptr;
         if (!isAdmitted) {
-            ++refused["not-a-member"];
+            const std::string address = canonicalIp(request.at(3).to_string());
+            ++refusedStrangers[address]["not-a-member"];
         }
         const std::string statusCode = isAdmitted ? "200" : "400";
         // The frames are the version, the request id, the status code and its text, the user id, and metadata.
@@ -245,11 +257,12 @@ bool EncryptedMesh::admitStranger(const std::string& route, const zmq::message_t
         return false;
     }
     followRemovals();  // A removal lets the code expire, and must not be overwritten below.
-    const std::optional<JoinRefusal> refusal = invitation.admit(
-        frame.to_string_view(), key, canonicalIp(propertyOf(frame, "Peer-Address")), m_membership, steadyS());
+    const std::string address = canonicalIp(propertyOf(frame, "Peer-Address"));
+    const std::optional<JoinRefusal> refusal =
+        invitation.admit(frame.to_string_view(), key, address, m_membership, steadyS());
     if (refusal) {
         const char* reason = *refusal == JoinRefusal::notAMember ? "not-a-member" : "wrong-code";
-        ++refused[reason];
+        ++refusedStrangers[address][reason];
         m_listener.send(route, encodeFrame(*refusal));
         return false;
     }
@@ -260,7 +273,10 @@ bool EncryptedMesh::admitStranger(const std::string& route, const zmq::message_t
 void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& control)
 {
     if (const auto* keepAlive = std::get_if<KeepAlive>(&control)) {
-        if (!connection.hasGreeted()) {
+        // The stamp of a greeting is useless, because that may have waited for the handshake.
+        if (connection.hasGreeted()) {
+            connection.meter.record(*keepAlive, steadyS());
+        } else {
             handleGreeting(connection, *keepAlive);
         }
         return;

@@ -50,6 +50,8 @@ public:
 
     /// Returns the processes that were heard from recently and are connected on both lanes.
     [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const { return m_connections.connectedPeers(); }
+    /// Returns the keys of the members that are connected at least on the control lane, which is opened first.
+    [[nodiscard]] std::set<std::string> greetedKeys() const;
     [[nodiscard]] ProcessId process() const { return m_connections.process(); }
     [[nodiscard]] int port() const { return m_connections.port; }
     [[nodiscard]] const std::string& ownKey() const { return m_ownKey; }
@@ -65,6 +67,7 @@ public:
     std::size_t maxBodyBytes = 0;     ///< Messages with a larger body are rejected.
     std::size_t maxQueuedBodies = 8;  ///< SendBudget::maxBodies for each member.
     Refusals refused;                 ///< The owner takes these counts out from time to time.
+    std::map<std::string, Refusals> refusedStrangers;  ///< Likewise, for wrong codes and unknown keys, by IP address.
     /// The keys of the members that use another version of the program, until they connect successfully.
     std::set<std::string> incompatibleKeys;
 

@@ -9,7 +9,7 @@ namespace gossip::transport {
 // clang-format off
 static void serialize(Archive& a, Lane& v) { a.enumeration(v, Lane::bulk); }
 static void serialize(Archive& a, JoinRequest& v) { a(v.token, v.name); }
-static void serialize(Archive& a, KeepAlive& v) { a(v.process, v.lane, v.port, v.join); }
+static void serialize(Archive& a, KeepAlive& v) { a(v.process, v.lane, v.port, v.join, v.stampS, v.echoS); }
 static void serialize(Archive& a, JoinRefusal& v) { a.enumeration(v, JoinRefusal::full); }
 static void serialize(Archive& a, MessageStart& v) { a(v.header, v.bodyBytes); }
 // clang-format on

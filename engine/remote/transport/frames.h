@@ -13,7 +13,7 @@
 namespace gossip::transport {
 
 /// Version of the wire format. Increment it whenever the serialized form of any message changes.
-inline constexpr std::uint32_t kWireVersion = 10;
+inline constexpr std::uint32_t kWireVersion = 11;
 
 /// Asks the leader for admission. It travels only after the handshake has proved the leader's key.
 struct JoinRequest {
@@ -28,6 +28,9 @@ struct KeepAlive {
     Lane lane = Lane::control;
     std::uint16_t port = 0;  ///< The port that the sender listens on.
     std::optional<JoinRequest> join = {};
+    double stampS = 0.0;  ///< When it was sent, as a time of the sender's steadyS().
+    /// The latest stamp from the receiver plus the time since that arrived. It gives the receiver the round-trip time.
+    std::optional<double> echoS = {};
 };
 /// The leader's answer to a key that it does not admit.
 enum class JoinRefusal : std::uint8_t { notAMember, wrongCode, codeExpired, addressBlocked, full };

@@ -29,6 +29,7 @@ struct PeerInfo {
     std::string key = {};
     bool isRecorder = false;  ///< True for the part of the leader that records and controls a run, and trains nothing.
     std::string host = {};    ///< The IP address at which this process sees it.
+    std::optional<double> roundTripS = {};  ///< Unset until it has been measured.
 };
 
 /// The number of rejected connections and messages, by reason.

@@ -123,15 +123,18 @@ bool isResultFileOf(const std::string& folder, const std::string& path, const Ex
            std::filesystem::equivalent(target.parent_path(), folder, ignored);
 }
 
-/// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
+/// Fails if the run in \p folder has ended without the kind of model that \p model asks for.
 Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
 {
-    if (model.worker != ModelChoice::kBest) {
+    if (model.worker >= ModelChoice::kOutput) {
         return {};
     }
     const auto file = readSummaryFile(folder);
-    if (file && !file->summary.usedValidation) {
+    if (file && model.worker == ModelChoice::kBest && !file->summary.usedValidation) {
         return noBestModelError();
+    }
+    if (file && model.worker == ModelChoice::kBeforeLoss && !file->summary.beforeLoss) {
+        return noModelBeforeLossError();
     }
     return {};
 }
@@ -173,7 +176,7 @@ Result<ExportNotes> exportSavedModel(const std::string& folder, const std::strin
                      {folder});
     }
     GOSSIP_TRY(ModelFile::convert(source, path));
-    if (isLocalModel) {
+    if (isLocalModel || model.worker == ModelChoice::kBeforeLoss) {
         return ExportNotes();
     }
     return outputModelWarnings(folder);
@@ -212,6 +215,9 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
     if (!checkModelChoice(folder, model)) {
         return {};
     }
+    if (model.worker == ModelChoice::kBeforeLoss) {
+        return existing("before-loss.onnx");
+    }
     if (model.worker == ModelChoice::kBest) {
         if (std::string best = existing("best.onnx"); !best.empty()) {
             return best;
@@ -246,8 +252,9 @@ Result<void> checkKeepsSources(const std::string& output, const std::string& fol
             GOSSIP_TRY(platform::checkKeepsInput(output, input));
         }
     }
-    for (const char* own : {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "predictions.csv",
-                            "comparison.csv", "corrections.csv", "model.onnx", "best.onnx", "models", "runs"}) {
+    for (const char* own :
+         {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "predictions.csv", "comparison.csv",
+          "corrections.csv", "model.onnx", "best.onnx", "before-loss.onnx", "models", "runs"}) {
         GOSSIP_TRY(platform::checkKeepsInput(output, folder + "/" + own));
     }
     return {};

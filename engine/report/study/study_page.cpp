@@ -126,12 +126,12 @@ std::vector<StudyPage::Chart> studyCharts(const Study& study)
 
 StudyPage::Fact trafficFact(const Study& study)
 {
-    const LocalizedText sent{"%1", {formatBytes(study::bytesSentBy(study, StudyArm::gossip))}};
+    const LocalizedText sent{"%1", {formatBytes(study::bytesOfWholeStudy(study))}};
     if (study.data.sourceBytes == 0.0) {
-        return {sent, {GOSSIP_TEXT("sent per training"), {}}};
+        return {sent, {GOSSIP_TEXT("sent in all"), {}}};
     }
-    const char* meaning = study.data.isTable ? GOSSIP_TEXT("sent per training; the rows (%1) stay")
-                                             : GOSSIP_TEXT("sent per training; the images (%1) stay");
+    const char* meaning = study.data.isTable ? GOSSIP_TEXT("sent in all; the rows (%1) stay")
+                                             : GOSSIP_TEXT("sent in all; the images (%1) stay");
     return {sent, {meaning, {formatBytes(study.data.sourceBytes)}}};
 }
 

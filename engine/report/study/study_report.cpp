@@ -130,7 +130,8 @@ Section gossipExplanation(const StudyData& data)
          item(GOSSIP_TEXT("Together:"),
               GOSSIP_TEXT("Each site trains on its own data, and now and then sends its model to another site, "
                           "which averages it with its own. What one site has learned spreads like gossip, without "
-                          "a central server. In the end, all sites share one model."))}};
+                          "a central server. In the end, all sites share one model. A study on several PCs "
+                          "still needs its leading PC, and waits for it to come back."))}};
     if (!data.isOnSeveralNodes()) {
         section.blocks.emplace_back(
             item(GOSSIP_TEXT("Centralized:"),

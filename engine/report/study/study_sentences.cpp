@@ -10,6 +10,7 @@
 #include "engine/study/predicted_samples.h"
 #include "engine/study/study_headline.h"
 #include "engine/study/study_model.h"
+#include "engine/study/study_training.h"
 
 #include <algorithm>
 #include <cmath>
@@ -440,6 +441,9 @@ std::vector<TextArgument> gainWithInterval(const Estimate& gain)
 
 LocalizedText gossipEvidence(const Study& study)
 {
+    if (!study.hasSites() && study.data.isOnSeveralNodes()) {
+        return fixedSentence(GOSSIP_TEXT("No other site remained, so there is no verdict on gossip."));
+    }
     if (!study.hasSites()) {
         return fixedSentence(GOSSIP_TEXT("The data name no sites, so there is no verdict on gossip."));
     }
@@ -468,6 +472,8 @@ LocalizedText networkEvidence(const Study& study)
     } else {
         sentences.add(GOSSIP_TEXT("All training ran on one PC, with a simulated network."));
     }
+    sentences.add(GOSSIP_TEXT("One training of the shared model sends %1."),
+                  {formatBytes(study::bytesOfOneTraining(study))});
     if (study.hasHeatMaps()) {
         sentences.add(GOSSIP_TEXT("The traffic includes a sum over each site’s good images, "
                                   "from which the shared model learns what is usual."));
@@ -556,6 +562,13 @@ LocalizedText studyWarning(const Study& study)
     if (!warnings.toFix.empty()) {
         sentences.add(GOSSIP_TEXT("Check the data before you trust this result."));
         sentences.add(warnings.toFix.front());
+    }
+    if (!study.data.missingSites.empty()) {
+        const char* text =
+            study.hasSites()
+                ? GOSSIP_TEXT("The study went on without %1. The result and the models are those of the other sites.")
+                : GOSSIP_TEXT("The study went on without %1. The result and the model are those of this site alone.");
+        sentences.add(text, {commaSeparated(study.data.missingSites)});
     }
     sentences.add(warnings.shortcut);
     if (hasNotableError(study) || study.data.scoredDefects() == 0.0) {

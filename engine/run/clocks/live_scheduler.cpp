@@ -183,6 +183,13 @@ void LiveScheduler::setClockStopped(bool stopped)
     }
 }
 
+void LiveScheduler::allowStepsUpTo(std::uint64_t steps)
+{
+    const Lock lock(m_mutex);
+    m_allowedSteps = steps;
+    scheduleAll();
+}
+
 /// The scheduler's own threads do all the work, so this and runPendingWork() only pass on their exceptions and set how
 /// often the caller polls.
 void LiveScheduler::advance(double)
@@ -390,6 +397,9 @@ void LiveScheduler::schedule(int worker)
 {
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
     if (entry.phase != WorkerPhase::idle || !mayStartSteps() || !m_group.isRunnable(worker)) {
+        return;
+    }
+    if (m_group.stepsOf(worker) >= m_allowedSteps) {
         return;
     }
     entry.phase = WorkerPhase::waiting;

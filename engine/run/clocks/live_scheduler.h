@@ -64,6 +64,8 @@ public:
     void catchUp(double nowS);
     /// Stops or restarts the clock without pausing the run.
     void setClockStopped(bool stopped);
+    /// Makes each worker wait once it has done \p steps steps, until a later call allows more.
+    void allowStepsUpTo(std::uint64_t steps);
 
 private:
     enum class Mode { fresh, running, paused };
@@ -144,6 +146,7 @@ private:
     Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
     EndReason m_end GOSSIP_GUARDED_BY(m_mutex) = EndReason::none;
     std::vector<WorkerSchedule> m_schedules GOSSIP_GUARDED_BY(m_mutex);
+    std::uint64_t m_allowedSteps GOSSIP_GUARDED_BY(m_mutex) = std::numeric_limits<std::uint64_t>::max();
     EventCalendar m_calendar GOSSIP_GUARDED_BY(m_mutex);
     std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
     /// The workers (by number) and the jobs that wait for a thread.

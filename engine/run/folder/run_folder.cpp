@@ -162,8 +162,9 @@ struct RunFolder::Impl {
     void removeResults(int workerCount) const
     {
         std::error_code ignored;
-        for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
-                                 "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
+        for (const char* name :
+             {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx", "best.onnx.json",
+              "best.onnx.py", "before-loss.onnx", "before-loss.onnx.json", "before-loss.onnx.py", "predictions.csv"}) {
             fs::remove(file(name), ignored);
         }
         for (int worker = 0; worker < workerCount; ++worker) {

@@ -69,6 +69,14 @@ void transferFields(JsonArchive& json, Transfer& transfer)
     json.field("bytes", transfer.bytes);
 }
 
+void beforeLossFields(JsonArchive& json, BeforeLoss& loss)
+{
+    json.field("time_s", loss.timeS);
+    json.field("lost_workers", loss.lostWorkers);
+    json.field("score", loss.score);
+    json.field("final_score", loss.finalScore);
+}
+
 void sumWeightFields(JsonArchive& json, WeightAccount& account)
 {
     json.field("living", account.living);
@@ -235,6 +243,7 @@ void scoreFields(JsonArchive& json, const Scenario& scenario, Summary& summary)
     json.field("messages_to_target", summary.messagesToTarget);
     json.field("evaluation", summary.evaluation, evaluationFields);
     json.field("evaluated_worker", summary.evaluatedWorker);
+    json.optionalField("before_loss", summary.beforeLoss, beforeLossFields);
     json.derived("topology", [&] { return topologySummaryJson(scenario, summary); });
 }
 

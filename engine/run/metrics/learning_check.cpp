@@ -146,6 +146,15 @@ bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion)
     return totals.constantAnswer() || totals.gain() < neededGain || totals.isWithinNoiseOfChance();
 }
 
+LocalizedText describeLoss(const BeforeLoss& loss)
+{
+    return {GOSSIP_TEXT("The run lost contact with %1 of its workers after %2 s. As the others train on, they forget "
+                        "what their own "
+                        "data lack. The model from just before the loss scores %3, and the final one %4."),
+            {std::to_string(loss.lostWorkers), formatFixed(loss.timeS, 1), formatPercent(loss.score),
+             formatPercent(loss.finalScore)}};
+}
+
 LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, const Summary& summary)
 {
     const MetricsRow& end = summary.final.metrics;
@@ -167,6 +176,8 @@ LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, cons
         return {GOSSIP_TEXT("The final averaging reached only %1 of %2 workers, because the network was split at the "
                             "end. The exported model lacks what the others learned."),
                 {std::to_string(summary.averagedWorkers), std::to_string(end.workersAlive)}};
+    case RunWarning::forgetting:
+        return {GOSSIP_TEXT("%1 You can export either."), {describeLoss(summary.beforeLoss.value_or(BeforeLoss()))}};
     case RunWarning::notLearned:
         return describeNotLearned(scenario, summary);
     case RunWarning::seenTestImages:

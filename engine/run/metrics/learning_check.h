@@ -22,4 +22,7 @@ bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion);
 /// saved run can be explained in any language.
 LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, const Summary& summary);
 
+/// Says why the model from before a loss of workers was kept, and how it compares with the final one.
+LocalizedText describeLoss(const BeforeLoss& loss);
+
 }  // namespace gossip

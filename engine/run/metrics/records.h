@@ -165,13 +165,14 @@ enum class StoppedBy {
 
 /// A reason not to trust the result of a run that did not fail. describeWarning() explains it.
 enum class RunWarning {
-    undelivered,       ///< Most of the messages that were sent did not arrive.
-    partialAveraging,  ///< The network did not connect all live workers for the final averaging.
-    notLearned,        ///< The final model is no better than guessing, or answers one class for nearly everything.
-    seenTestImages,    ///< The model of `model.init` was trained on some of the test images.
-    droppedClasses,    ///< The model of `model.init` has classes that the data lacks.
-    classOrder,        ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
-    ruleWithoutEffect  ///< Messages arrived, but the user's rule never changed a model.
+    undelivered,        ///< Most of the messages that were sent did not arrive.
+    partialAveraging,   ///< The network did not connect all live workers for the final averaging.
+    notLearned,         ///< The final model is no better than guessing, or answers one class for nearly everything.
+    seenTestImages,     ///< The model of `model.init` was trained on some of the test images.
+    droppedClasses,     ///< The model of `model.init` has classes that the data lacks.
+    classOrder,         ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
+    ruleWithoutEffect,  ///< Messages arrived, but the user's rule never changed a model.
+    forgetting          ///< The model was better before workers were lost; see Summary::beforeLoss.
 };
 
 /// Why a message has not arrived.
@@ -192,6 +193,14 @@ struct SendAttempts {
 struct Transfer {
     double seconds = 0.0;
     std::uint64_t bytes = 0;
+};
+
+/// Describes the model that a run has kept because it lost workers for good, by a crash or a partition.
+struct BeforeLoss {
+    double timeS = 0.0;  ///< That of the last record before the loss, from which the model is.
+    int lostWorkers = 0;
+    double score = 0.0;       ///< Its `evaluation.metric` on the test set.
+    double finalScore = 0.0;  ///< That of the final output model, on the same samples.
 };
 
 /// The results of a finished or stopped run, as stored in summary.json.
@@ -225,7 +234,8 @@ struct Summary {
     /// model are those of this worker.
     std::optional<int> evaluatedWorker;
     std::vector<ClassScore> classes;
-    double evaluationShare = 0.0;  ///< Fraction of the cores' time spent on evaluations (live clock).
+    std::optional<BeforeLoss> beforeLoss;  ///< Set if there is a ModelChoice::kBeforeLoss.
+    double evaluationShare = 0.0;          ///< Fraction of the cores' time spent on evaluations (live clock).
     double wallSeconds = 0.0;
     std::uint64_t rejectedMessages = 0;
     std::optional<DeliveryObstacle> deliveryObstacle;  ///< The main reason for RunWarning::undelivered, if it is known.

@@ -38,9 +38,10 @@ struct EnumNames<StoppedBy> {
 
 template <>
 struct EnumNames<RunWarning> {
-    static constexpr std::array<std::pair<RunWarning, const char*>, 7> kAll{
+    static constexpr std::array<std::pair<RunWarning, const char*>, 8> kAll{
         {{RunWarning::undelivered, "undelivered"},
          {RunWarning::partialAveraging, "partial-averaging"},
+         {RunWarning::forgetting, "forgetting"},
          {RunWarning::notLearned, "not-learned"},
          {RunWarning::seenTestImages, "seen-test-images"},
          {RunWarning::droppedClasses, "dropped-classes"},

@@ -102,6 +102,7 @@ struct GroupState {
     /// The time that the slowest link now needs for an answer, even if one message has to be retransmitted.
     std::atomic<double> answerS{0.0};
     std::atomic<double> timeoutS{0.0};       ///< See Worker::timeoutS(). The protocol's default is raised to `answerS`.
+    std::atomic<double> pushFactor{1.0};     ///< See Worker::pushFactor().
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
     /// Number of pairwise exchanges whose reply was lost permanently.

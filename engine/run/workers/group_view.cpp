@@ -2,6 +2,7 @@
 #include "engine/run/workers/group_view.h"
 
 #include "engine/core/vector_ops.h"
+#include "engine/run/metrics/consensus.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/workers/islands.h"
 
@@ -56,6 +57,34 @@ WorkerState displayedStateOf(const Replica& worker, double slowFactor)
 }
 
 }  // namespace
+
+std::vector<int> GroupSnapshot::largestIsland() const
+{
+    if (islands.empty()) {
+        return {};
+    }
+    return *std::ranges::max_element(islands, {}, [](const std::vector<int>& island) { return island.size(); });
+}
+
+std::optional<FlatArray> GroupSnapshot::meanOfLargestIsland() const
+{
+    std::vector<std::size_t> indices;
+    for (const int worker : largestIsland()) {
+        const auto place = std::ranges::lower_bound(living, worker);
+        if (place != living.end() && *place == worker) {
+            indices.push_back(std::size_t(place - living.begin()));
+        }
+    }
+    if (indices.empty()) {
+        return std::nullopt;
+    }
+    return metrics::averageModels(scoredModels(), indices);
+}
+
+std::optional<FlatArray> GroupSnapshot::outputModel() const
+{
+    return server && !server->empty() ? server : meanOfLargestIsland();
+}
 
 bool GroupView::allDiverged() const
 {

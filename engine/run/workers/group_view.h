@@ -33,6 +33,12 @@ struct GroupSnapshot {
     {
         return atLastRound.empty() ? parameters : atLastRound;
     }
+    /// Returns the workers of the first of the largest islands, or none if no worker is alive.
+    [[nodiscard]] std::vector<int> largestIsland() const;
+    /// Returns the mean of those models of the largest island that are included, or nullopt if none is.
+    [[nodiscard]] std::optional<FlatArray> meanOfLargestIsland() const;
+    /// Returns the server's model if it is included, and otherwise meanOfLargestIsland().
+    [[nodiscard]] std::optional<FlatArray> outputModel() const;
 };
 
 /// The interface through which a worker group is measured, recorded and displayed. No member affects the training.
@@ -55,6 +61,7 @@ public:
     [[nodiscard]] bool allDiverged() const;
     [[nodiscard]] bool anyWorkerCanStep() const;  ///< True if a worker is running and not suspended, or is rejoining.
     [[nodiscard]] std::uint64_t stepsDone() const { return m_shared.steps.done(); }
+    [[nodiscard]] std::uint64_t stepsOf(int worker) const { return m_shared.at(worker).steps; }
     /// True once all steps are done.
     [[nodiscard]] bool reachedLimit() const { return m_shared.steps.isLimitReached(); }
     /// Returns true if the step limit may prevent a worker from starting at the next instant. Until then, the run is

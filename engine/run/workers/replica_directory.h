@@ -55,6 +55,8 @@ public:
     void updateSteps(int id, std::uint64_t steps, double nowS);
     /// Marks all replicas of the node with \p rank as crashed until they are reported again.
     void markRankDown(int rank);
+    /// Sets Worker::pushFactor() for the local workers.
+    void setPushFactor(double factor) { m_shared.pushFactor = factor; }
     /// Sets the model of a remote replica for the next snapshot.
     void setRemoteModel(int replica, FlatArray x);
 

@@ -4,8 +4,10 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/distribution.h"
+#include "engine/remote/session/roster.h"
 #include "engine/remote/transport/socket.h"
 #include "engine/run/run.h"
+#include "engine/run/workers/rank_mask.h"
 #include "engine/scenario/parser.h"
 
 #include <QDir>
@@ -124,31 +126,26 @@ private Q_SLOTS:
         QVERIFY(check({}));
     }
 
-    /// The simulated star stands for 29 members that reach only the leader.
-    void aClassBehindFirewallsConverges()
+    void aHubPushesAsOftenAsTheLinksThatWorkNowBringItModels()
     {
-        std::vector<std::string> names;
-        for (int pc = 0; pc < 30; ++pc) {
-            names.push_back("pc" + std::to_string(pc));
+        const auto log =
+            *CommandLog::create(7, {toJson(*makeDistributedScenario(withSettings({}), {"A", "B", "C", "D"}))});
+        Roster hub{*log, {.rank = 0}};
+        QCOMPARE(hub.pushFactor(), 1.0);
+        for (const int member : {1, 2, 3}) {
+            hub.nodeAt(member).state = Presence::up;
         }
-        std::vector<ClusterNodeStatus> pcs;
-        for (const std::string& name : names) {
-            pcs.push_back({.name = name, .unreachable = {names.begin() + (pcs.empty() ? 30 : 1), names.end()}});
-            std::erase(pcs.back().unreachable, name);
+        QCOMPARE(hub.pushFactor(), 1.0);
+        for (const int member : {1, 2, 3}) {
+            hub.nodeAt(member).report.unreachableRanks = 0b1110 & ~rankBit(member);
         }
-        Scenario star = withSettings({"workload=averaging", "workers.count=30", "workers.step_ms=100",
-                                      "stop.seconds=30", "protocol.probability=0.03", "clock=simulated"});
-        const Scenario shared = *makeDistributedScenario(star, names);
-        QVERIFY(withBalancedPushes(shared, {}).faults.empty());
-        star.topology.id = "star";
-        const auto finalDistance = [&star] {
-            return *(*Run::start(star, nullptr, {}))->wait().final.metrics.consensusDistance;
-        };
-        const double unbalanced = finalDistance();
-        star.faults = withBalancedPushes(shared, pcs).faults;
-        QCOMPARE(star.faults.size(), 1U);
-        QCOMPARE(star.faults[0].probability, 29 * 0.03);
-        QVERIFY(finalDistance() < unbalanced / 10);
+        QCOMPARE(hub.pushFactor(), 3.0);
+        hub.nodeAt(3).state = Presence::silent;
+        QCOMPARE(hub.pushFactor(), 2.0);
+
+        Roster member{*log, {.rank = 1}};
+        member.nodeAt(0).state = Presence::up;
+        QCOMPARE(member.pushFactor(), 1.0);
     }
 
     void aFullLogFitsIntoAMessageAndStillTakesAStop()

@@ -230,7 +230,7 @@ private Q_SLOTS:
         std::swap(stolen.members[0], stolen.members[1]);  // So it dials B instead of the leader.
         stolen.leaderAddress = loopback(port);
         const Insider& rogue = rig.insiders.emplace_back(MeshOptions{.folder = {}, .membership = stolen, .port = 0});
-        QVERIFY(rig.until([&] { return rig.hasAudited("B", {"connection", "not-a-member"}); }));
+        QVERIFY(rig.until([&] { return rig.hasAudited("B", {"127.0.0.1", "connection", "not-a-member"}); }));
         QCOMPARE(rogue.connected(), 0U);
     }
 

@@ -159,6 +159,31 @@ private Q_SLOTS:
         QCOMPARE(member.joinedRun()->workers, (std::vector{2, 3}));
     }
 
+    void aPcThatDropsOutDuringTheStartIsNamedAndTheOthersRun()
+    {
+        PcRig rig;
+        Node& leader = rig.lead("A");
+        rig.join("B");
+        rig.join("C");
+        QVERIFY(rig.untilConnected(leader, 3));
+        rig.nodes.erase("C");
+        const auto run =
+            leader.startRun(endless({R"(nodes.hosts={"A": [0, 1], "B": [2], "C": [3]})"}), nullptr, {}, always);
+        QVERIFY(run);
+        RunUpdate update;
+        std::set<std::string> silent;
+        QVERIFY(rig.until([&] {
+            (*run)->drain(update);
+            for (const Event& event : update.delta.events) {
+                if (event.kind == EventKind::nodeSilent) {
+                    silent.insert(event.subject);
+                }
+            }
+            return update.status.workers[2].steps > 10 && !silent.empty();
+        }));
+        QVERIFY(silent == std::set<std::string>{"C"});
+    }
+
     void aRunFinishesWithoutItsLeader()
     {
         PcRig rig;

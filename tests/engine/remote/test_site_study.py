@@ -94,17 +94,18 @@ def audit(c, site):
     return [json.loads(line) for line in (c.state(site) / "audit.jsonl").read_text().split("\n")[:-1]]
 
 
-def study_results(c):
+def study_results(c, sites=None):
     """Waits for the end of the study, and checks that every site has the same result. Returns the leader's."""
     c.ends("A", seconds=240)
-    for site in c.names[1:]:
+    sites = sites or c.names
+    for site in sites[1:]:
         c.says(site, "Study ended")
-    studies = [read_study(c, site) for site in c.names]
+    studies = [read_study(c, site) for site in sites]
     assert all(study["is_complete"] for study in studies)
 
     def shared(study):  # Thresholds and scalings stay at their sites.
         arms = {name: (arm["own"], arm["unseen"]) for name, arm in study["arms"].items()}
-        return arms, *(study[key] for key in ("recommendation", "own_gain", "unseen_gain", "bytes_sent"))
+        return arms, *(study.get(key) for key in ("recommendation", "own_gain", "unseen_gain", "bytes_sent", "measured_bytes"))
 
     assert all(shared(study) == shared(studies[0]) for study in studies), f"the results differ: {[*map(shared, studies)]}"
     return studies[0]
@@ -252,13 +253,14 @@ class Consent(unittest.TestCase):
             c.says("B", "C has declined")
             self.assertEqual(list(c.home("C").glob("runs/*")), [])
 
-    def test_a_site_with_too_few_good_parts_is_named_without_its_files(self):
+    def test_a_site_with_too_few_good_parts_learns_that_before_it_consents(self):
         with Cluster("AB") as c:
             write_images(c)
             for path in sorted(c.home("B").glob("canary/good/*"))[6:]:
                 path.unlink()
             begin_study(c, "model.id=compact-cnn")
-            self.assertNotIn("canary", c.says("A", r"gossiplab-cli: .*\bB\b.*good parts.*\n")[0])
+            c.says("B", "Declined the study. B has too few good parts")
+            self.assertEqual([line["outcome"] for line in audit(c, "B") if line["request"] in ("study", "send")], ["refused"])
             c.ends("A", 1)
 
 

@@ -97,6 +97,26 @@ private Q_SLOTS:
         QCOMPARE(contentOf(lab.path("a.events.csv")), contentOf(run->folder + "/events.csv"));
     }
 
+    void theModelFromBeforeALossIsOffered()
+    {
+        TinyLab lab;
+        Scenario scenario = TinyLab::training(400);
+        scenario.clock = Clock::simulated;
+        scenario.workers.stepMs = 10.0;
+        scenario.recordingEveryS = 0.1;
+        Fault& crash = scenario.faults.emplace_back();
+        crash.atS = 0.25;
+        crash.workers = {1};
+        const LabRunPtr run = lab.finishedRun(scenario);
+        const auto exportChoosing = [&](const QString& button) {
+            QTimer::singleShot(0, this, [button] { user::click(*QApplication::activeModalWidget(), button); });
+            return contentOf(exportTo(Kind::model, run, lab.path(button + ".onnx")).path);
+        };
+        QVERIFY(run->summary->beforeLoss);
+        QVERIFY(exportChoosing("Model from before the loss") == contentOf(run->folder + "/before-loss.onnx"));
+        QVERIFY(exportChoosing("Final model") == contentOf(run->folder + "/model.onnx"));
+    }
+
     void anotherReaderFindsWhatTheLabShows_data()
     {
         QTest::addColumn<QString>("rival");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
+#include "engine/compare/race.h"
 #include "tests/support/run_files.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/cluster/node_session.h"
@@ -8,9 +9,12 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
+#include "ui/lab/settings/network_dialog.h"
 
 #include <QPushButton>
 #include <QSettings>
+#include <QStandardItemModel>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -131,13 +135,72 @@ private Q_SLOTS:
         QVERIFY(!m_leader->lab.control().isActive() && m_leader->lab.history().runs().empty());
     }
 
+    void aSurvivorDrawsItsOwnRun()
+    {
+        load("playground", {"workers.count=2", "stop.seconds=600"});
+        m_leader->lab.startOnPcs();
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored, kPatienceMs);
+        m_leader.reset();
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("Down: Osaka") && m_member->shows("this PC’s own"), kPatienceMs);
+        const std::uint64_t steps = m_member->now().status.workers[1].steps;
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored->workers[1].steps > steps, kPatienceMs);
+    }
+
+    void aStalledSurvivorLooksStalled()
+    {
+        load("playground", {"workers.count=2", "stop.seconds=600", "protocol.id=allreduce"});
+        m_leader->lab.startOnPcs();
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->now().status.steps > 0, kPatienceMs);
+        m_leader.reset();
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("Nothing moves") && m_member->shows("has dropped out"), kPatienceMs);
+    }
+
+    void aRaceRunsInTurnWithTheSameFaults()
+    {
+        load("playground", {"workers.count=2", "stop.seconds=3"});
+        LabSession& lab = m_leader->lab;
+        lab.settings().setRivalProtocol("allreduce");
+        lab.startOnPcs();
+        QVERIFY(lab.settings().setField("protocol.probability", "0.9").isEmpty());
+        Fault straggler;
+        straggler.kind = FaultKind::slow;
+        straggler.workers = {0};
+        straggler.factor = 2.0;
+        lab.control().post(straggler);
+        QTRY_VERIFY_WITH_TIMEOUT(lab.history().endedRuns().size() == 2, kPatienceMs);
+        const std::vector<LabRunPtr> race = lab.history().shownRuns();
+        QCOMPARE(race.size(), 2U);
+        const Scenario simulated = raceScenarios(lab.settings().experiment(), "allreduce", race[0]->dataset)->back();
+        QVERIFY(race[1]->scenario.protocol == simulated.protocol && race[1]->scenario.training == simulated.training);
+        for (const LabRunPtr& run : race) {
+            QCOMPARE(run->scenario.clock, Clock::distributed);
+            QVERIFY(run->latest().status.faults->isSlowed(0));
+            QVERIFY(m_leader->shows(RunTexts::result(*run)));
+        }
+        QVERIFY(!m_leader->shows("different faults"));
+
+        const auto& rivals = user::control<QComboBox>(m_leader->page, "Race against");
+        const auto* items = static_cast<QStandardItemModel*>(rivals.model());
+        QVERIFY(items->item(rivals.findData("easgd"))->isEnabled() &&
+                !items->item(rivals.findData("rule"))->isEnabled());
+    }
+
+    void myNetworkStartsFromTheMeasuredRoundTrip()
+    {
+        load("playground", {"network.latency_ms=4000"});
+        LabSession& lab = m_leader->lab;
+        QTRY_VERIFY_WITH_TIMEOUT(lab.pcs().slowestRoundTripMs(), kPatienceMs);
+        NetworkDialog(lab.settings(), nullptr).accept();
+        QVERIFY(std::abs(2.0 * lab.settings().scenario().network.latencyMs - *lab.pcs().slowestRoundTripMs()) < 0.1);
+    }
+
     void aMemberKeepsItsModelWhenTheLeaderIsGone()
     {
         load("playground", {"workers.count=2", "stop.seconds=3"});
         m_leader->lab.startOnPcs();
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored, kPatienceMs);
         m_leader.reset();
-        QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_member->shows("Osaka does not answer"), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_member->shows("Osaka has dropped out"), kPatienceMs);
         QCOMPARE(m_member->lab.history().selected()->summary->outcome, RunState::finished);
         QVERIFY(QFile::exists(m_member->lab.history().selected()->folder + "/model.onnx"));
     }

@@ -36,6 +36,22 @@ StudySession& studyOf(MainWindow& window)
     return window.sessions().yourData.study();
 }
 
+/// Clicks \p button, and then \p answer in the question that follows. Returns that question.
+QString clickAndAnswer(const MainWindow& window, const QString& button, const QString& answer)
+{
+    QString question;
+    QTimer answering;
+    QObject::connect(&answering, &QTimer::timeout, [&] {
+        if (const QWidget* box = QApplication::activeModalWidget()) {
+            question = user::visibleText(*box);
+            click(*box, answer);
+        }
+    });
+    answering.start(10);
+    click(window, button);
+    return question;
+}
+
 }  // namespace
 
 class TestOtherPcs : public QObject {
@@ -78,10 +94,10 @@ class TestOtherPcs : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "This PC has joined Osaka"), kPatienceMs);
     }
     /// Writes and returns a table in which no single column gives the defects away. Its test set saves four folds.
-    QString table(const QByteArray& name, int offset)
+    QString table(const QByteArray& name, int offset, int rows = 80)
     {
         QByteArray text = "width,height,result,split\n";
-        for (int row = offset; row < offset + 80; ++row) {
+        for (int row = offset; row < offset + rows; ++row) {
             const int width = row * 37 % 101;
             text += QByteArray::number(width) + ".5," + QByteArray::number(100 - width + row * 11 % 17 + row % 2 * 40) +
                     (row % 2 == 1 ? ".25,NG," : ".25,OK,") + (row % 8 < 2 ? "test\n" : "train\n");
@@ -284,6 +300,50 @@ private Q_SLOTS:
         click(osaka(), "Other PCs");
         click(osaka(), "Continue the study");
         waitForResults();
+    }
+
+    void oneClickGoesOnWithoutASiteThatIsGone()
+    {
+        join();
+        askForAStudy();
+        QVERIFY(shows(nagoya(), "fewer partners"));
+        takePart();
+        QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).progress().stage == StudySession::Progress::Stage::training,
+                                 kPatienceMs);
+        QVERIFY(!user::findIn<QPushButton>(osaka(), "Go on without Nagoya"));
+        m_member.reset();
+        click(osaka(), "Go on without Nagoya");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), "The study went on without Nagoya"), kPatienceMs);
+        click(osaka(), "3 Review");
+        click(osaka(), "4 Export");
+        QVERIFY(user::control<QPushButton>(osaka(), "Export the model").isEnabled());
+    }
+
+    void nothingCutsAStudyShortWithoutAsking()
+    {
+        join();
+        askForAStudy();
+        takePart();
+        QTRY_VERIFY_WITH_TIMEOUT(pcsOf(nagoya()).hasUnfinishedStudy(), kPatienceMs);
+        QVERIFY(clickAndAnswer(nagoya(), "Withdraw", "Keep running").contains("ends for all sites"));
+        click(osaka(), "Cancel");
+        click(osaka(), "Other PCs");
+        click(nagoya(), "Other PCs");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), "ms to Nagoya"), kPatienceMs);
+        QVERIFY(clickAndAnswer(osaka(), "Remove Nagoya", "Cancel").contains("A study is unfinished"));
+        QVERIFY(clickAndAnswer(osaka(), "Stop leading", "Cancel").contains("A study is unfinished"));
+        QVERIFY(clickAndAnswer(nagoya(), "Leave", "Cancel").contains("A study is unfinished"));
+        QVERIFY(pcsOf(osaka()).hasUnfinishedStudy() && pcsOf(nagoya()).hasUnfinishedStudy());
+    }
+
+    void aSiteWithTooFewGoodPartsCannotConsent()
+    {
+        join();
+        askForAStudy();
+        dropFiles(nagoya(), {table("nagoya.csv", 504, 12)});
+        QTRY_VERIFY2_WITH_TIMEOUT(shows(nagoya(), "Nagoya has too few good parts"),
+                                  qPrintable(user::visibleText(nagoya())), kPatienceMs);
+        QVERIFY(!user::control<QPushButton>(nagoya(), "Take part").isEnabled());
     }
 
     void aRestartedLeaderShowsItsUnfinishedStudy()

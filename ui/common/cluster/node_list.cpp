@@ -2,6 +2,7 @@
 #include "ui/common/cluster/node_list.h"
 
 #include "ui/common/cluster/node_session.h"
+#include "ui/common/confirmation.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
@@ -10,6 +11,7 @@
 
 #include <QGridLayout>
 #include <QPushButton>
+#include <QTextDocument>
 
 #include <algorithm>
 
@@ -32,6 +34,7 @@ NodeStateStyle styleOfNodeState(NodeState state)
     case NodeState::refused:
     case NodeState::absent:
         return {theme().failed, "error"};
+    case NodeState::connecting:
     case NodeState::downloading:
     case NodeState::asked:
     case NodeState::preparing:
@@ -43,6 +46,20 @@ NodeStateStyle styleOfNodeState(NodeState state)
         break;
     }
     return {theme().running, ""};
+}
+
+/// Lists the round-trip times of the links of \p node. The text is empty if none has been measured.
+QString roundTripsText(const ClusterNodeStatus& node)
+{
+    QStringList links;
+    for (const auto& [other, milliseconds] : node.roundTripsMs) {
+        const QString time = milliseconds < 1.0 ? QStringLiteral("< 1") : fixedText(milliseconds, 0);
+        links << NodeList::tr("%1 ms to %2").arg(time, QString::fromStdString(other));
+    }
+    if (links.isEmpty()) {
+        return {};
+    }
+    return NodeList::tr("Round trip: %1").arg(links.join(NodeList::tr(" · ")));
 }
 
 }  // namespace
@@ -70,13 +87,19 @@ NodeList::Card NodeList::makeCard(const std::string& nodeName)
                     .name = makePlainLabel({}, "title"),
                     .state = makePlainLabel({}),
                     .detail = makePlainLabel({}, "muted"),
+                    .roundTrips = makePlainLabel({}, "muted"),
+                    .goOn = new QPushButton(tr("Go on without it")),
                     .remove = new QPushButton(tr("Remove"))};
     card.dot->setTextFormat(Qt::RichText);
     setRole(card.frame, "panel");
     setRole(card.remove, "link");
     card.frame->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     card.remove->setAccessibleName(tr("Remove %1").arg(QString::fromStdString(nodeName)));
-    connect(card.remove, &QPushButton::clicked, this, [this, nodeName] { m_session.remove(nodeName); });
+    connect(card.remove, &QPushButton::clicked, this, [this, nodeName] { remove(nodeName); });
+    card.goOn->setAccessibleName(tr("Go on without %1").arg(QString::fromStdString(nodeName)));
+    card.goOn->setToolTip(tr("The other sites train again from the start, and get their result and model. This site "
+                             "cannot return to the study."));
+    connect(card.goOn, &QPushButton::clicked, this, [this, nodeName] { m_session.goOnWithout(nodeName); });
     const bool isWide = m_session.status().nodes.size() <= kMaxWideCards;
     const int margin = isWide ? 12 : 4;
     auto* grid = new QGridLayout(card.frame);
@@ -86,17 +109,30 @@ NodeList::Card NodeList::makeCard(const std::string& nodeName)
     grid->addWidget(card.name, 0, 1);
     grid->addWidget(card.state, 0, 2);
     grid->addWidget(card.remove, 0, 3);
+    grid->addWidget(card.roundTrips, 2, 2);
     if (isWide) {
-        grid->addWidget(card.detail, 1, 2, 1, -1);
+        grid->addWidget(card.detail, 1, 2);
+        grid->addWidget(card.goOn, 0, 4, 2, 1);
         grid->setColumnMinimumWidth(1, kPcNameWidth.rounded() * 3 / 2);
     } else {
         grid->addWidget(card.detail, 1, 1, 1, -1);
+        grid->addWidget(card.goOn, 3, 1, 1, -1);
         grid->setColumnMinimumWidth(1, kPcNameWidth.rounded());
     }
     grid->setColumnStretch(2, 1);
     const int columns = isWide ? 1 : kSmallCardColumns;
     m_grid->addWidget(card.frame, int(m_cards.size()) / columns, int(m_cards.size()) % columns);
     return card;
+}
+
+// The name is taken by value, because its card may be replaced while the question is open.
+void NodeList::remove(std::string nodeName)
+{
+    const QString question = tr("A study is unfinished. If you remove %1, the other sites train again without it.")
+                                 .arg(QString::fromStdString(nodeName));
+    if (!m_session.hasUnfinishedStudy() || confirmAction(this, question, tr("Remove"), tr("Cancel"))) {
+        m_session.remove(nodeName);
+    }
 }
 
 void NodeList::refresh()
@@ -112,12 +148,13 @@ void NodeList::refresh()
             m_cards.push_back(makeCard(node.name));
         }
     }
+    const std::vector<std::string> holdingUp = status.sitesHoldingUp();
     for (std::size_t i = 0; i < m_cards.size(); ++i) {
-        refreshCard(m_cards[i], status.nodes[i]);
+        refreshCard(m_cards[i], status.nodes[i], std::ranges::count(holdingUp, status.nodes[i].name) > 0);
     }
 }
 
-void NodeList::refreshCard(const Card& card, const ClusterNodeStatus& node)
+void NodeList::refreshCard(const Card& card, const ClusterNodeStatus& node, bool holdsUpStudy)
 {
     const NodeStatus& status = m_session.status();
     const bool isSelf = node.name == status.self;
@@ -135,9 +172,14 @@ void NodeList::refreshCard(const Card& card, const ClusterNodeStatus& node)
     setRole(card.state, stateStyle.labelRole);
 
     // A small card has room for the details only if they say why the node has refused.
-    const bool showsDetail = m_cards.size() <= kMaxWideCards || node.metrics.state == NodeState::refused;
+    const bool isWide = m_cards.size() <= kMaxWideCards;
+    const bool showsDetail = isWide || node.metrics.state == NodeState::refused;
     card.detail->setText(engineText(node.detailText()));
     card.detail->setVisible(showsDetail && !card.detail->text().isEmpty());
+    card.roundTrips->setText(roundTripsText(node));
+    card.roundTrips->setVisible(isWide && !node.roundTripsMs.empty());
+    card.frame->setToolTip(isWide ? QString() : Qt::convertFromPlainText(card.roundTrips->text()));
+    card.goOn->setVisible(holdsUpStudy);
     card.remove->setVisible(m_offersRemoval && status.isLeader && !isSelf);
 }
 

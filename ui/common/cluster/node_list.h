@@ -33,11 +33,14 @@ private:
         QLabel* name;
         QLabel* state;
         QLabel* detail;
+        QLabel* roundTrips;
+        QPushButton* goOn;
         QPushButton* remove;
     };
     Card makeCard(const std::string& nodeName);
+    void remove(std::string nodeName);
     void refresh();
-    void refreshCard(const Card& card, const ClusterNodeStatus& node);
+    void refreshCard(const Card& card, const ClusterNodeStatus& node, bool holdsUpStudy);
 
     NodeSession& m_session;
     bool m_offersRemoval;

@@ -71,6 +71,14 @@ void NodeSession::remove(const std::string& name)
     });
 }
 
+void NodeSession::goOnWithout(const std::string& site)
+{
+    m_job.start([this, site, node = m_node] {
+        const Result<void> leftOut = node->goOnWithout(site);
+        return [this, leftOut] { m_failure = leftOut ? QString() : engineText(leftOut.error()); };
+    });
+}
+
 void NodeSession::setProgress(std::optional<double> share)
 {
     if (m_node) {

@@ -28,12 +28,15 @@ public:
     }
     [[nodiscard]] const NodeStatus& status() const { return m_status; }  ///< It is empty without a node.
     [[nodiscard]] const QString& failure() const { return m_failure; }   ///< Of the latest request; may be empty.
+    /// Returns true if this PC has consented to a study that is unfinished, even if its leader is away.
+    [[nodiscard]] bool hasUnfinishedStudy() const { return m_node && m_node->hasUnfinishedStudy(); }
 
     void invite();                                           ///< Leads, if this PC does not yet, and makes a new code.
     void join(const QString& code, const QString& address);  ///< See Node::join().
     void leave();                                            ///< Also forgets the other PCs.
-    void returnToPcs();                    ///< Leads or joins the PCs that this one remembers, if there are any.
-    void remove(const std::string& name);  ///< See removeNode().
+    void returnToPcs();                         ///< Leads or joins the PCs that this one remembers, if there are any.
+    void remove(const std::string& name);       ///< See removeNode().
+    void goOnWithout(const std::string& site);  ///< See Node::goOnWithout().
     void setProgress(std::optional<double> share);  ///< See Node::setProgress().
 
 Q_SIGNALS:

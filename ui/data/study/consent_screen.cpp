@@ -98,7 +98,7 @@ void ConsentScreen::showEvent(QShowEvent*)
 }
 
 /// Says what has to happen before the user can consent, or nothing.
-QString ConsentScreen::obstacle() const
+QString ConsentScreen::obstacle()
 {
     const ImportSession& import = m_session.importSession();
     const Result<StudyOffer>& offer = m_session.offer();
@@ -139,7 +139,20 @@ QString ConsentScreen::obstacle() const
     if (m_session.lacksBackbone()) {
         return tr("This study needs the pretrained model, which this PC does not have yet.");
     }
-    return {};
+    return whyTooFewParts();
+}
+
+/// The answer is kept, because it takes a pass over all samples.
+QString ConsentScreen::whyTooFewParts()
+{
+    const ImportSession& import = m_session.importSession();
+    const DatasetPtr& data = import.found()->data;
+    if (m_countedData.lock() != data) {
+        m_countedData = data;
+        const Result<void> enough = checkHasEnoughParts(import.scenario(), data, m_session.pcs().status().self);
+        m_whyTooFewParts = enough ? QString() : engineText(enough.error());
+    }
+    return m_whyTooFewParts;
 }
 
 /// Lists the classes of the imported data with their numbers of samples.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/data/dataset.h"
+
 #include <QTimer>
 #include <QWidget>
 
@@ -28,7 +30,8 @@ private:
     void refresh();
     void refreshImages();
     void offerBackbone();
-    [[nodiscard]] QString obstacle() const;
+    [[nodiscard]] QString obstacle();
+    [[nodiscard]] QString whyTooFewParts();
     [[nodiscard]] QString classCountsText() const;
 
     DataSession& m_session;
@@ -46,6 +49,8 @@ private:
     QCheckBox* m_secondTest;
     QPushButton* m_decline;
     QPushButton* m_accept;
+    std::weak_ptr<const Dataset> m_countedData;  ///< The data that the next field is about.
+    QString m_whyTooFewParts;
     QTimer m_justShown;  ///< While it runs, a click was probably meant for the screen that was here before.
 };
 

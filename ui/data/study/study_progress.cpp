@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/study_progress.h"
 
+#include "ui/common/confirmation.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/study/study_session.h"
@@ -44,18 +45,26 @@ StudyProgress::StudyProgress(StudySession& session, NodeSession& pcs)
     row->addWidget(m_cancel);
     row->addWidget(m_resume);
 
-    connect(m_cancel, &QPushButton::clicked, this, [this] {
-        if (isMemberOfStudy()) {
-            m_pcs.node()->decline();
-        }
-        m_session.cancel();
-    });
+    connect(m_cancel, &QPushButton::clicked, this, &StudyProgress::cancel);
     connect(&pcs, &NodeSession::changed, this, &StudyProgress::refresh);
     connect(m_resume, &QPushButton::clicked, &session, &StudySession::resume);
     connect(&session, &StudySession::changed, this, &StudyProgress::refresh);
     connect(&session, &StudySession::progressed, this, &StudyProgress::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StudyProgress::refresh);
     refresh();
+}
+
+void StudyProgress::cancel()
+{
+    if (isMemberOfStudy()) {
+        const QString question = tr("If this site withdraws, the study ends for all sites, without a result.");
+        // The study may end while the question is open.
+        if (!confirmAction(this, question, tr("Withdraw"), tr("Keep running")) || !isMemberOfStudy()) {
+            return;
+        }
+        m_pcs.node()->decline();
+    }
+    m_session.cancel();
 }
 
 bool StudyProgress::isMemberOfStudy() const

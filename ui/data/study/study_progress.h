@@ -21,6 +21,7 @@ public:
     StudyProgress(StudySession& session, NodeSession& pcs);
 
 private:
+    void cancel();
     void refresh();
     [[nodiscard]] bool isMemberOfStudy() const;
     [[nodiscard]] bool isWaiting() const;

@@ -103,7 +103,8 @@ void StudySession::setProgress(Progress::Stage stage, double share)
         // Training has begun, so the folder now holds a study that can be reopened.
         addRecentFile(RecentKind::experiments, m_folder);
     }
-    if (stage != m_progress.stage || !m_stageClock.isValid()) {
+    const bool hasBegunAgain = share < m_progress.share;  // That happens when the study goes on without a site.
+    if (stage != m_progress.stage || hasBegunAgain || !m_stageClock.isValid()) {
         m_stageClock.start();
         m_firstShare = share;
     }

@@ -5,6 +5,7 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/folder/run_tables.h"
+#include "engine/run/metrics/learning_check.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/runs_folder.h"
@@ -14,6 +15,8 @@
 #include "ui/report/report_file.h"
 
 #include <QDir>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QWidget>
 
@@ -81,9 +84,12 @@ ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const s
     return [runs, path] { return exportRaceTables(runs, path); };
 }
 
-ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::string& path)
+ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, ModelChoice choice, const std::string& path)
 {
     const std::string folder = run.folder.toStdString();
+    if (choice.worker == ModelChoice::kBeforeLoss) {
+        return [folder, path, choice] { return exportFolder(folder, path, choice); };
+    }
     if (kind == RunExporter::Kind::model) {
         return [model = RunModel(run), path] { return model.save(path); };
     }
@@ -116,6 +122,10 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
         Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
         return;
     }
+    const std::optional<ModelChoice> choice = kind == Kind::model ? askForModel(*run) : ModelChoice();
+    if (!choice) {
+        return;
+    }
     const QString path = askForPath(kind, *run);
     if (path.isEmpty()) {
         return;
@@ -128,7 +138,7 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
         keepRunFolder(rival->folder);
         engines.push_back(rival->engine);
     }
-    const ExportTask task = makeExportTask(kind, *run, path.toStdString());
+    const ExportTask task = makeExportTask(kind, *run, *choice, path.toStdString());
     m_job.start([this, path, task, engines]() -> BackgroundJob::Completion {
         return [this, path, written = task()] { reportOutcome(path, written); };
     });
@@ -145,6 +155,27 @@ void RunExporter::reportOutcome(const QString& path, const Result<std::vector<Lo
         warnings << engineText(note);
     }
     Q_EMIT exported(path, warnings);
+}
+
+/// Asks only if the run has kept a model from before a loss of workers. Returns nullopt if the user cancels.
+std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
+{
+    if (!run.summary || !run.summary->beforeLoss) {
+        return ModelChoice();
+    }
+    QMessageBox box(QMessageBox::Question, tr("Export the model"), engineText(describeLoss(*run.summary->beforeLoss)),
+                    QMessageBox::NoButton, m_window);
+    const QPushButton* earlier = box.addButton(tr("Model from before the loss"), QMessageBox::AcceptRole);
+    const QPushButton* last = box.addButton(tr("Final model"), QMessageBox::AcceptRole);
+    box.addButton(tr("Cancel"), QMessageBox::RejectRole);
+    box.exec();
+    if (box.clickedButton() == earlier) {
+        return ModelChoice{ModelChoice::kBeforeLoss};
+    }
+    if (box.clickedButton() == last) {
+        return ModelChoice();
+    }
+    return std::nullopt;
 }
 
 QString RunExporter::askForPath(Kind kind, const LabRun& run) const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/run/run.h"
 #include "ui/common/background_job.h"
 
 #include <QObject>
@@ -36,6 +37,7 @@ Q_SIGNALS:
     void failed(const QString& message);
 
 private:
+    [[nodiscard]] std::optional<ModelChoice> askForModel(const LabRun& run) const;
     [[nodiscard]] QString askForPath(Kind kind, const LabRun& run) const;
     void reportOutcome(const QString& path, const Result<std::vector<LocalizedText>>& written);
 

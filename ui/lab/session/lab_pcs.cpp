@@ -2,6 +2,8 @@
 #include "ui/lab/session/lab_pcs.h"
 
 #include "engine/remote/node/node.h"
+#include "engine/remote/session/distribution.h"
+#include "engine/remote/session/run_view.h"
 #include "ui/common/cluster/node_session.h"
 #include "ui/lab/session/lab_lesson.h"
 
@@ -21,6 +23,24 @@ const NodeStatus& LabPcs::status() const
 const std::shared_ptr<Node>& LabPcs::node() const
 {
     return m_session->node();
+}
+
+std::optional<double> LabPcs::slowestRoundTripMs() const
+{
+    if (m_session == nullptr) {
+        return std::nullopt;
+    }
+    return gossip::slowestRoundTripMs(status().nodes);
+}
+
+Result<void> LabPcs::checkCanRun(const ScenarioDocument& document, const std::string& protocol) const
+{
+    if (place() != LabPlace::leading) {
+        return {};
+    }
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument switched, document.with({"protocol.id=" + protocol}));
+    GOSSIP_TRY_ASSIGN(const Scenario onPcs, withWorkerPerNode(switched, status().connectedNames()));
+    return checkLinks(onPcs, status().nodes);
 }
 
 LabPlace LabPcs::place() const
@@ -53,6 +73,12 @@ void LabPcs::onSessionChanged()
     }
     if (m_place != LabPlace::thisPc) {
         Q_EMIT statusChanged();
+    }
+    std::vector<std::vector<std::string>> missingLinks;
+    std::ranges::transform(status().nodes, std::back_inserter(missingLinks), &ClusterNodeStatus::unreachable);
+    if (missingLinks != m_missingLinks) {
+        m_missingLinks = missingLinks;
+        Q_EMIT linksChanged();
     }
 }
 

@@ -35,6 +35,10 @@ public:
     void attach(const NodeSession& session);
     [[nodiscard]] const NodeStatus& status() const;
     [[nodiscard]] const std::shared_ptr<Node>& node() const;
+    /// Returns the round-trip time of the slowest link between the connected PCs, if there are any.
+    [[nodiscard]] std::optional<double> slowestRoundTripMs() const;
+    /// Fails if the Lab leads other PCs, and they or their links cannot run \p document with \p protocol.
+    [[nodiscard]] Result<void> checkCanRun(const ScenarioDocument& document, const std::string& protocol) const;
 
     /// A lesson always runs on this PC. A leader goes back to its members when the lesson ends.
     [[nodiscard]] LabPlace place() const;
@@ -53,6 +57,7 @@ Q_SIGNALS:
     void moved();
     void leaderRunBegan();                                  ///< The Lab is about to follow. A lesson must end at once.
     void followRequested(const gossip::JoinedRun& joined);  ///< Emitted after leaderRunBegan() and moved().
+    void linksChanged();                                    ///< The answers of checkCanRun() may have changed.
     void statusChanged();  ///< Emitted several times a second while the Lab is on several PCs.
 
 private:
@@ -63,6 +68,7 @@ private:
 
     const LabLesson& m_lesson;
     const NodeSession* m_session = nullptr;
+    std::vector<std::vector<std::string>> m_missingLinks;  ///< By node, as of the last linksChanged().
     LabPlace m_place = LabPlace::thisPc;
     std::optional<std::uint64_t> m_followedRunId;  ///< Of the leader's latest run, which is followed only once.
 };

@@ -52,7 +52,7 @@ struct LabCurves {
 class LabRun {
 public:
     int number = 0;             ///< Counts from 1 within one experiment. In a lesson, it is the number of the step.
-    ScenarioDocument document;  ///< What the user set up. Both runs of a race have the same.
+    ScenarioDocument document;  ///< What the user set up. Both runs of a race on one PC have the same.
     Scenario scenario;          ///< As the run started.
     QString folder;
     DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.

@@ -3,6 +3,7 @@
 
 #include "engine/compare/race.h"
 #include "engine/remote/node/node.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/lab/session/examples.h"
@@ -68,6 +69,7 @@ void LabSession::connectPcs()
         Q_EMIT settingsChanged();
         Q_EMIT runsChanged();
     });
+    connect(&m_pcs, &LabPcs::linksChanged, this, &LabSession::settingsChanged);
     connect(&m_pcs, &LabPcs::followRequested, this,
             [this](const JoinedRun& joined) { whenIdle([this, joined] { follow(joined); }); });
 }
@@ -87,6 +89,7 @@ void LabSession::connectHistory()
 void LabSession::load(const ScenarioDocument& experiment)
 {
     m_nextAction = {};
+    m_secondTurn.reset();
     m_control.leave();
     m_control.clearFailure();
     m_control.setSingleStepping(false);
@@ -166,7 +169,11 @@ void LabSession::launchFromSettings()
     m_recorder.setOrigin({.changedKeys = m_settings.changedKeys()});
     const ScenarioDocument& document = m_settings.document();
     const std::string rival = m_settings.rivalProtocol();
+    m_secondTurn.reset();
     if (m_pcs.place() == LabPlace::leading) {
+        if (!rival.empty()) {
+            m_secondTurn = SecondTurn{document, m_settings.changedKeys(), rival, m_pcs.status().connectedNames()};
+        }
         m_control.startOnPcs(document, m_pcs.node());
     } else if (const std::optional<int> rivalStep = m_lesson.rivalStepNumber()) {
         launchRace(document, document.scenario(), m_lesson.step(*rivalStep).scenario());
@@ -175,6 +182,23 @@ void LabSession::launchFromSettings()
     } else {
         m_control.start(document);
     }
+}
+
+/// The rival meets the faults and the slider changes of the \p first run at the same times.
+void LabSession::launchSecondTurn(const SecondTurn& turn, const LabRun& first)
+{
+    if (m_pcs.status().connectedNames() != turn.pcs) {
+        Q_EMIT m_control.failed(tr("%1 was not started, because a race needs the same PCs for both runs.")
+                                    .arg(protocolText(turn.protocol)));
+        return;
+    }
+    const Result<ScenarioDocument> rival = turn.document.with({"protocol.id=" + turn.protocol});
+    if (!rival) {
+        Q_EMIT m_control.failed(engineText(rival.error()));
+        return;
+    }
+    m_recorder.setOrigin({.changedKeys = turn.changedKeys, .racesLastRun = true});
+    m_control.startOnPcs(*rival, m_pcs.node(), first.repeatedScenario().faults);
 }
 
 /// Starts a race whose scenarios are known without the data.
@@ -204,6 +228,7 @@ void LabSession::follow(const JoinedRun& joined)
 void LabSession::leavePlace(bool changesExperiment)
 {
     m_nextAction = {};
+    m_secondTurn.reset();
     m_control.leave();
     m_control.setSingleStepping(false);
     if (changesExperiment) {
@@ -309,6 +334,10 @@ void LabSession::onEnded()
         return;
     }
     const LabRunPtr run = m_recorder.end(m_control.source(), m_pcs.isFollowing());
+    const std::optional<SecondTurn> turn = std::exchange(m_secondTurn, std::nullopt);
+    if (turn && run->summary->outcome == RunState::finished && !m_nextAction) {
+        m_nextAction = [this, turn, run] { launchSecondTurn(*turn, *run); };
+    }
     Q_EMIT runsChanged();
     Q_EMIT runEnded(run);
 }

@@ -90,6 +90,8 @@ public:
     [[nodiscard]] const Scenario& shownScenario() const;
     [[nodiscard]] DatasetPtr shownDataset() const;
     [[nodiscard]] bool isLoadingPreview() const;  ///< True while shownDataset() is on its way.
+    /// Returns the protocol that runs next in a race on real PCs, or an empty string.
+    [[nodiscard]] std::string waitingRival() const { return m_secondTurn ? m_secondTurn->protocol : std::string(); }
     /// Returns the exchange at which the run has paused, or null.
     [[nodiscard]] const Mix* shownMix() const;
     /// What the Lab has set up, for repeating it elsewhere.
@@ -111,12 +113,21 @@ Q_SIGNALS:
     void runEnded(const gossip::ui::LabRunPtr& run);  ///< Only for the newest run of this experiment.
 
 private:
+    /// The rival of a race on real PCs. The two runs take turns there, because they would compete for the links.
+    struct SecondTurn {
+        ScenarioDocument document;  ///< The settings as they were when the first run began.
+        std::vector<std::string> changedKeys;
+        std::string protocol;
+        std::vector<std::string> pcs;
+    };
+
     void connectControl();
     void connectSettings();
     void connectPcs();
     void connectHistory();
     void whenIdle(std::function<void()> action);
     void launchFromSettings();
+    void launchSecondTurn(const SecondTurn& turn, const LabRun& first);
     void launchRace(const ScenarioDocument& document, const Scenario& first, const Scenario& second);
     void follow(const JoinedRun& joined);
     void leavePlace(bool changesExperiment);
@@ -136,7 +147,8 @@ private:
     /// True if the settings have changed since a run was last selected, so that shownSetup() prefers them to that run.
     /// Every change sets it, except one that the run in progress takes over. Each new run is selected, which clears it.
     bool m_hasNewSettings = false;
-    std::function<void()> m_nextAction;  ///< Waits for the active run to end.
+    std::optional<SecondTurn> m_secondTurn;  ///< Set while the first run of such a race is under way.
+    std::function<void()> m_nextAction;      ///< Waits for the active run to end.
 };
 
 }  // namespace gossip::ui

@@ -149,7 +149,8 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
 
 std::string LabSettings::rivalProtocol() const
 {
-    if (m_chosenRival == scenario().protocol.id || m_pcs.place() == LabPlace::leading) {
+    if (m_chosenRival.empty() || m_chosenRival == scenario().protocol.id ||
+        !m_pcs.checkCanRun(m_document, m_chosenRival)) {
         return {};
     }
     return m_chosenRival;

@@ -29,6 +29,7 @@ public:
     [[nodiscard]] const ScenarioDocument& experiment() const { return m_experiment; }  ///< As it was loaded.
     [[nodiscard]] const ScenarioDocument& document() const { return m_document; }      ///< With the user's changes.
     [[nodiscard]] const Scenario& scenario() const { return m_document.scenario(); }   ///< That of document().
+    [[nodiscard]] const LabPcs& pcs() const { return m_pcs; }
     /// Returns the keys that the user has changed, without those that merely follow from the protocol or the number of
     /// workers.
     [[nodiscard]] std::vector<std::string> changedKeys() const;
@@ -47,7 +48,7 @@ public:
     QString setNetwork(const MeasuredNetwork& network);
 
     /// Returns the protocol that the next run races against. It is empty if the user has chosen none or the run's own,
-    /// and on several PCs, where there are no races.
+    /// and if the PCs that the Lab runs on cannot run it.
     [[nodiscard]] std::string rivalProtocol() const;
     void setRivalProtocol(const std::string& id);
 

@@ -55,6 +55,8 @@ void RunRecorder::begin(const RunSource& source)
     }
     if (m_recorded.size() == 2) {
         pairAsOpponents(m_recorded[0], m_recorded[1]);
+    } else if (const std::shared_ptr<LabRun> first = m_lastEnded.lock(); first && m_origin.racesLastRun) {
+        pairAsOpponents(first, m_recorded.front());
     }
     m_history.select(m_recorded.front());
 }
@@ -133,6 +135,7 @@ LabRunPtr RunRecorder::end(const RunSource& source, bool isFollowingLeader)
             run.summary->final = *run.latest().measured;
         }
     }
+    m_lastEnded = ended.front();
     return ended.front();
 }
 

@@ -31,6 +31,7 @@ public:
     struct Origin {
         std::vector<std::string> changedKeys = {};
         bool isReplay = false;
+        bool racesLastRun = false;  ///< True for the second of two runs that race in turn.
     };
     void setOrigin(Origin origin) { m_origin = std::move(origin); }  ///< Applies to the runs that begin afterward.
 
@@ -67,6 +68,7 @@ private:
     const RuleSession& m_rules;
     Origin m_origin;
     std::vector<std::shared_ptr<LabRun>> m_recorded;  ///< In the order of RunSource::runs(), or empty.
+    std::weak_ptr<LabRun> m_lastEnded;
     BackgroundJob m_lateEnds;
 };
 

@@ -100,10 +100,14 @@ void RunSession::resumeFromCheckpoint(const QString& folder, const ScenarioDocum
     launch(std::make_shared<LocalSource>(m_loader, request, folder));
 }
 
-void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader)
+void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader,
+                            const std::optional<std::vector<Fault>>& faults)
 {
     const std::vector<std::string> pcNames = leader->status().connectedNames();
-    const Result<ScenarioDocument> onPcs = documentForPcs(document, pcNames);
+    Result<ScenarioDocument> onPcs = documentForPcs(document, pcNames);
+    if (onPcs && faults) {
+        onPcs = onPcs->withFaults(*faults);
+    }
     if (!onPcs) {
         clearFailure();
         Q_EMIT failed(engineText(onPcs.error()));

@@ -88,7 +88,9 @@ public:
     /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
     void resumeFromCheckpoint(const QString& folder, const ScenarioDocument& document);
     /// Starts \p document on the PCs that \p leader leads, and sends them the live view.
-    void startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader);
+    /// \param faults  If given, they replace those of the document once it has a worker for each PC.
+    void startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader,
+                    const std::optional<std::vector<Fault>>& faults = {});
     /// Shows the leader's view of a run in which \p member trains.
     void follow(const JoinedRun& joined, const std::shared_ptr<Node>& member);
     /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.

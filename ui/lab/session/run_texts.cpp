@@ -329,6 +329,23 @@ QString RunTexts::standing(const LabRun& run)
     return {};
 }
 
+QString RunTexts::result(const LabRun& run)
+{
+    if (run.summary->outcome != RunState::finished || run.scenario.workload != Workload::training) {
+        return standing(run);
+    }
+    const QString quality = percentText(run.quality(), 0);
+    if (run.targetOutcome() != TargetOutcome::reached) {
+        const MetricsRow& end = run.summary->final.metrics;
+        return tr("%1: ends at %2, after %3 and %4.")
+            .arg(shortName(run), quality, evaluationTime(run, end.timeS), byteCountText(end.bytesSent));
+    }
+    const Transfer needed = *run.toTarget();
+    return tr("%1: %2 after %3 and %4; ends at %5.")
+        .arg(shortName(run), compactPercentText(run.scenario.effectiveTargetAccuracy()),
+             evaluationTime(run, needed.seconds), byteCountText(needed.bytes), quality);
+}
+
 QString RunTexts::state(const LabRun& run)
 {
     if (run.summary && run.summary->outcome == RunState::failed) {

@@ -41,6 +41,8 @@ public:
     /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs. The name
     /// is never its subject, because a lesson may call a run "With a timeout".
     static QString standing(const LabRun& run);
+    /// States the time, the traffic and the quality of a run that has ended.
+    static QString result(const LabRun& run);
     /// Writes out the arithmetic of \p mix.
     static QString arithmetic(const Mix& mix, const Scenario& scenario);
     /// Returns one sentence on the state or result of \p run, or an empty string if it simply runs.

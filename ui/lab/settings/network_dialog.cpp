@@ -8,6 +8,7 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/session/lab_pcs.h"
 #include "ui/lab/session/lab_settings.h"
 
 #include <QDialogButtonBox>
@@ -17,6 +18,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <cmath>
 
 namespace gossip::ui {
 
@@ -81,11 +83,16 @@ NetworkDialog::NetworkDialog(LabSettings& settings, QWidget* parent)
     setMinimumWidth(kNetworkDialogWidth.rounded());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 20, 24, 16);
-    column->addWidget(makePlainLabel(
+    MeasuredNetwork network = measuredNetworkOf(settings.scenario());
+    QString advice =
         tr("Run ping between your sites, and enter the slowest link; these values serve all links. Ping covers both "
-           "directions, so the Lab will show about half of its time and loss."),
-        "muted"));
-    const MeasuredNetwork network = measuredNetworkOf(settings.scenario());
+           "directions, so the Lab will show about half of its time and loss.");
+    if (const std::optional<double> measuredMs = settings.pcs().slowestRoundTripMs()) {
+        network.roundTripMs = std::round(10.0 * *measuredMs) / 10.0;
+        advice = tr("The round trip was measured on the slowest link between the connected PCs. Add the loss that ping "
+                    "prints there, and the bandwidth; these values serve all links.");
+    }
+    column->addWidget(makePlainLabel(advice, "muted"));
     m_roundTrip = addField(roundTripField(), network.roundTripMs);
     m_pingLoss = addField(pingLossField(), network.pingLoss);
     m_bandwidth = addField(describeKey("network.bandwidth_mbps"), network.bandwidthMbps);

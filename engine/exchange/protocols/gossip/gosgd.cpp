@@ -23,7 +23,8 @@ void GoSgd::beforeStep(Worker& worker)
 
 void GoSgd::afterStep(Worker& worker)
 {
-    if (const std::optional<int> to = nextReceiver(worker, m_probability.onStep(worker))) {
+    const double probability = std::min(1.0, worker.pushFactor() * m_probability.onStep(worker));
+    if (const std::optional<int> to = nextReceiver(worker, probability)) {
         push(worker, {.to = *to, .mergePolicy = MergePolicy::byWeight});
         m_probability.onPush(worker);
     }

@@ -13,8 +13,9 @@ struct JoinedRun;
 
 namespace gossip::ui {
 
-/// A run that another PC leads and in which this PC trains. The updates are the leader's view of all PCs, whereas the
-/// summary and the models are this PC's own. The run has already started, so there is nothing to load.
+/// A run that another PC leads and in which this PC trains. The updates are the leader's view of all PCs, or this PC's
+/// own while the leader is gone. The summary and the models are always this PC's own. The run has already started, so
+/// there is nothing to load.
 class FollowerSource : public RunSource {
 public:
     FollowerSource(const JoinedRun& joined, const std::shared_ptr<Node>& member);

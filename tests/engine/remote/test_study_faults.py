@@ -1,0 +1,261 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Pulls the plug on studies on several PCs. Usage: test_study_faults.py [Class[.test]]"""
+import collections
+import concurrent.futures
+import csv
+import json
+import math
+import os
+import random
+import re
+import shlex
+import signal
+import time
+import unittest
+
+import lan
+from lan import Cluster, needs_lines, until
+from test_site_study import (audit, begin_study, join_study, needs_backbone, read_study, study_folder, study_results, trainings,
+                             write_images, write_tables)
+
+Fault = collections.namedtuple("Fault", "pc kind begin end")
+
+
+def missed(study):
+    return study["arms"]["gossip"]["own"]["missed"]
+
+
+def is_running(c, pc):
+    return pc in c.processes and c.processes[pc].poll() is None
+
+
+def resume(c):
+    c.launch("A", "study", "study", "--resume", "--quiet", *c.listening())
+
+
+def follow_advice(c, lost):
+    """Does what the leader says about going on without the sites `lost`."""
+    command = c.says("A", f"To go on without {', '.join(lost)}, press Ctrl-C and run: gossiplab-cli (.*)\n")[1]
+    c.stop("A")
+    c.launch("A", *shlex.split(command), "--quiet")
+
+
+def assert_has_model(c, site):
+    """A third of the 200 rows are defects, so a model that passes everything gets 133 right."""
+    c.call(site, "export", str(study_folder(c, site)), "model.onnx")
+    answers = csv.DictReader(c.call(site, "predict", "model.onnx", "canary.csv", "--csv").lstrip("\ufeff").splitlines())
+    right = sum(row["class"] == ("OK" if i % 3 else "NG") for i, row in enumerate(answers))
+    assert right > 150, f"the model of {site} gets only {right} rows right"
+
+
+def study_on(link):
+    """Returns the result of a study of tables, its duration, and the bytes that TCP has carried."""
+    with Cluster("ABC", lines=True) as c:
+        write_tables(c)
+        c.switch.capture = []
+        if link == "lossy":
+            c.switch.delay, c.switch.loss = 0.05, 0.01
+        begin_study(c)
+        c.says("C", "Study began")
+        began = time.monotonic()
+
+        def has_ended():
+            is_out = link == "blinking" and 2 < (time.monotonic() - began) % 12 < 5
+            c.switch.cuts = c.switch.cable("C") if is_out else set()
+            return not is_running(c, "A")
+
+        until(has_ended, "the end of the study", 600)
+        seconds = time.monotonic() - began
+        payloads = [len(packet) - 34 - 4 * (packet[46] >> 4) for packet in c.switch.capture if packet[12:15] == lan.IPV4 and packet[23] == lan.TCP]
+        return study_results(c), seconds, sum(payloads)
+
+
+class BadLinks(unittest.TestCase):
+    @needs_lines
+    def test_a_bad_link_costs_time_but_not_accuracy(self):
+        links = "good", "blinking", "lossy"
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            results = dict(zip(links, pool.map(study_on, links)))
+        undisturbed = missed(results["good"][0])
+        for link, (study, seconds, carried) in results.items():
+            print(f"\n{link}: {seconds:.0f} s, {missed(study)['mean']:.3f} missed, {study['measured_bytes']:.0f} of {carried} bytes")
+            self.assertAlmostEqual(missed(study)["mean"], undisturbed["mean"], delta=(undisturbed["high"] - undisturbed["low"]) / 4)
+            # The framing and the encryption of such tiny messages take about as much as the messages.
+            self.assertTrue(carried / 3 < study["measured_bytes"] < carried)
+
+    @needs_lines
+    def test_a_distant_pc_is_neither_called_disconnected_nor_blamed_on_a_firewall(self):
+        with Cluster("ABC", lines=True) as c:
+            c.switch.delay = 0.3
+            c.start({"workload": "averaging", "workers": {"count": 3}, "protocol": {"id": "allreduce"}, "stop": {"seconds": 4}})
+            self.assertNotRegex("".join(map(c.log, "ABC")), "not connected|firewall|no direct link")
+            c.result()
+            for name, node in json.loads((c.run / "cluster.json").read_text()).items():
+                self.assertEqual(set(node["round_trips_ms"]), set("ABC") - {name})
+                self.assertTrue(all(600 <= each < 900 for each in node["round_trips_ms"].values()), node)
+
+    @needs_lines
+    def test_the_hub_behind_firewalls_follows_the_probability_without_a_fault_of_its_own(self):
+        with Cluster("ABCD", lines=True) as c:
+            c.switch.firewall("BCD")
+            c.start({"workload": "averaging", "workers": {"count": 4, "step_ms": 10}, "protocol": {"id": "gosgd-rr", "probability": 0.05},
+                     "faults": [{"at_s": 1, "kind": "probability", "probability": 0.2}], "stop": {"seconds": 8}})
+            c.result()
+            self.assertEqual(len(json.loads((c.run / "scenario.json").read_text())["faults"]), 1)
+            sent, received = (sum(int(row["sent"]) for row in c.table("A", "exchanges") if row[end] == "0") for end in ("from", "to"))
+            self.assertAlmostEqual(sent / received, 1, delta=0.25)
+
+
+class LostSites(unittest.TestCase):
+    def begin(self, c):
+        """Returns during the only gossip training of a study."""
+        write_tables(c, has_test_set=True)
+        begin_study(c)
+        until(lambda: all(read_study(c, site) for site in c.names), "the study to begin")
+
+    @needs_backbone
+    def test_a_site_dies_in_the_last_training_and_the_others_get_the_result_of_two_sites(self):
+        with Cluster("ABC") as c:
+            write_images(c)
+            begin_study(c)
+            until(lambda: trainings(c, "C") >= 9, "the last fold", 240)
+            c.kill("C")
+            cached = {path for path in c.home("B").glob("cache/**/*") if path.is_file()}
+            follow_advice(c, "C")
+            without = study_results(c, "AB")
+            self.assertIn("went on without C", " ".join(c.log("B").split()))
+            self.assertEqual({path for path in c.home("B").glob("cache/**/*") if path.is_file()}, cached)
+            self.assertEqual(sum(line.get("what") == "covariance" for line in audit(c, "B")), 12)
+            c.call("B", "export", str(study_folder(c, "B")), "b.onnx")
+        with Cluster("AB") as c:
+            write_images(c)
+            begin_study(c)
+            two = study_results(c)
+        self.assertEqual(without["data"]["classes"], ["good", "scratch"])  # Only C had dents.
+        self.assertEqual(without["data"]["sites"], two["data"]["sites"])
+        self.assertEqual(without["arms"]["local"]["own"], two["arms"]["local"]["own"])
+        self.assertTrue(missed(two)["low"] <= missed(without)["mean"] <= missed(two)["high"])
+        self.assertGreater(without["measured_bytes"], 2 * two["measured_bytes"])
+
+    def test_a_lone_survivor_gets_its_local_result(self):
+        with Cluster("AB") as c:
+            self.begin(c)
+            c.kill("B")
+            follow_advice(c, "B")
+            c.ends("A")
+            self.assertIn("this site alone", " ".join(c.log("A").split()))
+            assert_has_model(c, "A")
+            for file in "report.pdf", "study.xlsx":
+                c.call("A", "export", "study", file)
+
+    def test_a_site_that_keeps_crashing_is_named_and_learns_that_it_was_left_out(self):
+        with Cluster("ABC") as c:
+            self.begin(c)
+            for _ in range(3):
+                c.mark()
+                c.kill("B")
+                c.says("A", "B: Is not connected")
+                c.join("B", "--quiet", code="")
+                c.says("B", "Study began")
+                c.says("A", "B: Connected")
+            c.says("A", "B has dropped out 3 times")
+            c.stop("A")
+            self.assertIn("No other site", c.call("A", "study", "study", "--resume", "--without=b0", *c.listening(), code=2))
+            c.launch("A", "study", "study", "--resume", "--without=B", *c.listening())
+            c.says("B", "has gone on without this PC")
+            self.assertEqual(study_results(c, "AC")["data"]["missing_sites"], ["B"])
+            assert_has_model(c, "C")
+
+    def test_removing_a_site_does_not_end_the_study(self):
+        with Cluster("ABC") as c:
+            self.begin(c)
+            c.call("A", "pcs", "--remove=C")
+            c.ends("C", 1)
+            self.assertEqual(study_results(c, "AB")["data"]["missing_sites"], ["C"])
+
+    def test_a_leader_that_dies_before_the_sites_have_read_their_data_can_resume_or_ask_again(self):
+        for restart in resume, begin_study:
+            with self.subTest(restart.__name__), Cluster("ABC") as c:
+                write_tables(c, has_test_set=True)
+                c.lead("study", "canary.csv", "--out=study")
+                join_study(c, "B")
+                c.says("A", "B: Connected")
+                c.join("C", "--data=canary.csv", "--yes")
+                until((c.home("A") / "study/.lock").exists, "the leader to read its data")
+                c.kill("A")
+                for path in c.home("A").glob("study/[!.]*"):  # The sites may have been quicker than the kill.
+                    path.unlink()
+                restart(c)
+                study_results(c)
+
+
+def random_schedule(seed):
+    """Each PC has up to two faults in a row. The last one of a member may be for good, but the leader always returns."""
+    chance = random.Random(seed)
+    faults = []
+    for pc in chance.sample("ABC", chance.randint(2, 3)):
+        end = 0
+        for _ in range(chance.randint(1, 2)):
+            begin = end + chance.uniform(0, chance.choice([1, 25]))
+            end = begin + chance.uniform(0.5, 12)
+            faults.append(Fault(pc, chance.choice(["kill", "freeze", "cut"]), round(begin, 2), round(end, 2)))
+        if pc != "A" and chance.random() < 0.4:
+            faults[-1] = faults[-1]._replace(end=math.inf)
+    return faults
+
+
+def apply_fault(c, fault, begins, unplugged):
+    if fault.kind == "cut":
+        (unplugged.add if begins else unplugged.remove)(fault.pc)
+        c.switch.cuts = set().union(*map(c.switch.cable, unplugged))
+    elif fault.kind == "freeze":
+        c.processes[fault.pc].send_signal(signal.SIGSTOP if begins else signal.SIGCONT)
+    elif begins:
+        c.kill(fault.pc)
+    elif fault.pc == "A":
+        resume(c)
+    else:
+        join_study(c, fault.pc, code="")
+
+
+def survive(seed):
+    """Runs a study of a minute under random faults. Every remaining site must end with the same result and a model."""
+    faults = random_schedule(seed)
+    lost = sorted(fault.pc for fault in faults if fault.end == math.inf)
+    remaining = [pc for pc in "ABC" if pc not in lost]
+    changes = [(f.begin, True, f) for f in faults] + [(f.end, False, f) for f in faults if f.end < math.inf]
+    with Cluster("ABC", lines=True) as c:
+        if seed % 3 == 0:
+            c.switch.firewall("BC")
+        write_tables(c)
+        begin_study(c)
+        until((c.state("A") / "consent").exists, "the leader to ask")
+        began, unplugged = time.monotonic(), set()
+        for at, begins, fault in sorted(changes):
+            time.sleep(max(0, began + at - time.monotonic()))  # Real time is under test.
+            apply_fault(c, fault, begins, unplugged)
+        if lost:
+            follow_advice(c, lost)
+        study = study_results(c, remaining)
+        assert study["data"].get("missing_sites", []) == lost
+        for site in remaining:
+            assert_has_model(c, site)
+        for site in set(lost) & set(c.processes):
+            c.kill(site)
+        arm = study["arms"].get("gossip") or study["arms"]["centralized"]
+        print(f"\n{seed}: {''.join(remaining)} after {time.monotonic() - began:.0f} s, {arm['own']['missed']['mean']:.3f} missed: "
+              + re.sub(r"Fault|\w+=|'", "", str(faults)), flush=True)
+
+
+class RandomSchedules(unittest.TestCase):
+    @needs_lines
+    def test_every_remaining_site_gets_a_model(self):
+        first = int(os.environ.get("GOSSIP_FIRST_SEED", 1))
+        with concurrent.futures.ThreadPoolExecutor(5) as pool:
+            for seed, outcome in [(seed, pool.submit(survive, seed)) for seed in range(first, first + 20)]:
+                with self.subTest(seed=seed, faults=random_schedule(seed)):
+                    outcome.result()
+
+
+if __name__ == "__main__":
+    lan.main()

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "engine/learning/model_files/onnx_writer.h"
+#include "engine/report/export/run_export.h"
+#include "engine/run/folder/summary_json.h"
+#include "tests/support/run_files.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace test_lost_workers {
+
+using namespace gossip;
+using test::contentOf;
+
+constexpr ModelChoice kBeforeLoss{ModelChoice::kBeforeLoss};
+constexpr const char* kCrash = R"(faults=[{"at_s": 30.01, "kind": "crash", "workers": [2]}])";
+
+/// Tests the model that a run keeps from before it lost a worker. Only that worker has one of the kinds of defect.
+class TestLostWorkers : public QObject {
+    Q_OBJECT
+
+    [[nodiscard]] std::string path(const QString& name) const { return m_folder.filePath(name).toStdString(); }
+
+    std::unique_ptr<Run> finishedRun(Settings settings, const RunOptions& options = {})
+    {
+        settings.insert(settings.begin(), {"clock=simulated", "stop.seconds=70", "evaluation.every_s=10"});
+        const QByteArray file = contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/lab-factories.json");
+        const Scenario scenario = test::scenarioFrom(file.toStdString(), settings);
+        if (!m_data) {
+            m_data = *datasets::loadForTraining(scenario);
+        }
+        std::unique_ptr<Run> run = std::move(*Run::start(scenario, m_data, options));
+        run->wait();
+        return run;
+    }
+
+    QTemporaryDir m_folder;
+    DatasetPtr m_data;
+
+private Q_SLOTS:
+    void theKeptModelIsThatOfARunThatEndedAtTheLoss_data()
+    {
+        QTest::addColumn<QString>("fault");
+        QTest::newRow("crash") << kCrash;
+        QTest::newRow("partition") << R"(faults=[{"at_s": 30.01, "kind": "partition", "groups": [[0, 1], [2]]}])";
+    }
+    void theKeptModelIsThatOfARunThatEndedAtTheLoss()
+    {
+        QFETCH(QString, fault);
+        const auto ended = finishedRun({"stop.seconds=30"});
+        const auto run = finishedRun({fault.toStdString()});
+        QVERIFY(run->trainedModel(kBeforeLoss)->parameters == ended->trainedModel({})->parameters);
+        const BeforeLoss loss = run->wait().beforeLoss.value();
+        QCOMPARE(loss.timeS, 30.0);
+        QCOMPARE(loss.lostWorkers, 1);
+        QCOMPARE(loss.score, ended->wait().evaluation->accuracy);
+        QCOMPARE(loss.finalScore, run->wait().evaluation->accuracy);
+        QVERIFY(run->wait().hasWarning(RunWarning::forgetting));
+    }
+
+    void itSurvivesAResumeAndCanBeExported()
+    {
+        finishedRun({kCrash}, {.folder = path("whole")});
+        finishedRun({kCrash, "stop.seconds=40"}, {.folder = path("resumed")});
+        finishedRun({kCrash}, {.folder = path("resumed"), .resume = true});
+        QVERIFY(exportFolder(path("resumed"), path("kept.onnx"), kBeforeLoss));
+        QVERIFY(contentOf(path("kept.onnx")) == contentOf(path("whole/before-loss.onnx")));
+        QVERIFY(contentOf(path("kept.onnx")) != contentOf(path("whole/model.onnx")));
+        QCOMPARE(readSummaryFile(path("resumed"))->summary.beforeLoss->timeS, 30.0);
+    }
+
+    void aWorkerThatReturnsIsNoLoss()
+    {
+        const char* fault = R"(faults=[{"at_s": 5, "kind": "crash", "workers": [2], "for_s": 10}])";
+        QVERIFY(finishedRun({fault, "stop.seconds=10"}, {.folder = path("back")})->wait().beforeLoss);
+        QVERIFY(!finishedRun({fault, "stop.seconds=20"}, {.folder = path("back"), .resume = true})->wait().beforeLoss);
+        QVERIFY(contentOf(path("back/before-loss.onnx")).isEmpty());
+        QCOMPARE(exportFolder(path("back"), path("none.onnx"), kBeforeLoss).error().str(),
+                 noModelBeforeLossError().str());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestLostWorkers)
+
+}  // namespace test_lost_workers
+
+#include "test_lost_workers.moc"
