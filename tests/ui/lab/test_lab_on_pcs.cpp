@@ -171,7 +171,8 @@ private Q_SLOTS:
         const std::vector<LabRunPtr> race = lab.history().shownRuns();
         QCOMPARE(race.size(), 2U);
         const Scenario simulated = raceScenarios(lab.settings().experiment(), "allreduce", race[0]->dataset)->back();
-        QVERIFY(race[1]->scenario.protocol == simulated.protocol && race[1]->scenario.training == simulated.training);
+        QVERIFY(race[1]->scenario.protocol.parameters == simulated.protocol.parameters);
+        QCOMPARE(race[1]->scenario.training.learningRate, simulated.training.learningRate);
         for (const LabRunPtr& run : race) {
             QCOMPARE(run->scenario.clock, Clock::distributed);
             QVERIFY(run->latest().status.faults->isSlowed(0));

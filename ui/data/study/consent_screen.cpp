@@ -146,10 +146,10 @@ QString ConsentScreen::obstacle()
 QString ConsentScreen::whyTooFewParts()
 {
     const ImportSession& import = m_session.importSession();
-    const DatasetPtr& data = import.found()->data;
-    if (m_countedData.lock() != data) {
-        m_countedData = data;
-        const Result<void> enough = checkHasEnoughParts(import.scenario(), data, m_session.pcs().status().self);
+    const DatasetPtr& samples = import.found()->data;
+    if (m_countedData.lock() != samples) {
+        m_countedData = samples;
+        const Result<void> enough = checkHasEnoughParts(import.scenario(), samples, m_session.pcs().status().self);
         m_whyTooFewParts = enough ? QString() : engineText(enough.error());
     }
     return m_whyTooFewParts;
