@@ -33,3 +33,17 @@ jobs:
         with:
           name: windows
           path: build/*.zip
+  publish:
+    needs: [linux, windows]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v4
+      # The release is a draft, so that a maintainer reads it before it is public.
+      - run: >
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes
+          linux/*.tar.gz linux/release/*.deb windows/*.zip

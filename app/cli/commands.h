@@ -19,6 +19,7 @@ void addDataCommand(CLI::App& app, int& exitCode);
 void addModelsCommand(CLI::App& app, int& exitCode);
 void addPredictCommand(CLI::App& app, int& exitCode);
 void addExportCommand(CLI::App& app, int& exitCode);
+void addGradeCommand(CLI::App& app, int& exitCode);
 void addJoinCommand(CLI::App& app, int& exitCode);
 void addPcsCommand(CLI::App& app, int& exitCode);
 void addHelpCommand(CLI::App& app, int& exitCode);

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/document_file.h"
 
-#ifdef GOSSIP_REPORTS
-
 #include "engine/core/platform/system_info.h"
+
+#ifdef GOSSIP_REPORTS
 #include "ui/report/report_file.h"
+#endif
 
 namespace gossip::cli {
 
-namespace {
-
-/// Returns \p language or, if it is empty, that of the user.
 std::string orSystemLanguage(const std::string& language)
 {
     if (!language.empty()) {
@@ -19,7 +17,7 @@ std::string orSystemLanguage(const std::string& language)
     return platform::userLocale().starts_with("ja") ? "ja" : "en";
 }
 
-}  // namespace
+#ifdef GOSSIP_REPORTS
 
 Result<void> writeDocument(const report::Document& document, const std::string& file, const std::string& language)
 {
@@ -31,11 +29,7 @@ Result<TextTranslator> exportTranslator(const std::string& language)
     return ui::translatorFor(orSystemLanguage(language));
 }
 
-}  // namespace gossip::cli
-
 #else
-
-namespace gossip::cli {
 
 Result<void> writeDocument(const report::Document&, const std::string&, const std::string&)
 {
@@ -50,6 +44,6 @@ Result<TextTranslator> exportTranslator(const std::string& language)
     return TextTranslator(&LocalizedText::str);
 }
 
-}  // namespace gossip::cli
-
 #endif
+
+}  // namespace gossip::cli

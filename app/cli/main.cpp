@@ -66,6 +66,7 @@ int dispatch(int argc, char** argv)
     addModelsCommand(app, exitCode);
     addPredictCommand(app, exitCode);
     addExportCommand(app, exitCode);
+    addGradeCommand(app, exitCode);
     addJoinCommand(app, exitCode);
     addPcsCommand(app, exitCode);
     addHelpCommand(app, exitCode);

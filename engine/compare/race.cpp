@@ -15,6 +15,12 @@
 
 namespace gossip {
 
+Clock raceClock(const Scenario& scenario)
+{
+    const bool isPacedLive = scenario.clock == Clock::live && scenario.workers.stepMs > 0.0;
+    return isPacedLive ? Clock::live : Clock::simulated;
+}
+
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data)
 {
@@ -28,6 +34,7 @@ Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, 
     GOSSIP_TRY(checkRuleOf(second.protocol));
     std::array racers{plan.firstScenario, second};
     for (Scenario& racer : racers) {
+        racer.clock = raceClock(scenario.scenario());
         racer.network.modelMb = scenario.scenario().network.modelMb;
     }
     return racers;
@@ -57,17 +64,23 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
     if (const std::optional<LocalizedText> note = largerModelNote(racers[0])) {
         notes.push_back(*note);
     }
-    // A rival with a larger batch could take larger steps, so an equal rate does not show each protocol at its best.
-    if (racers[0].dataset.isPoints() && racers[0].training.learningRate == racers[1].training.learningRate) {
-        notes.push_back({GOSSIP_TEXT("Both protocols have the same learning rate."), {}});
-    }
     return notes;
+}
+
+void Race::setPace(double timesRealTime)
+{
+    // Without any pace, the clock of a stalled run would stop, and hold back the other run.
+    constexpr double kFastestPace = 1000.0;
+    m_pace = timesRealTime > 0.0 ? timesRealTime : kFastestPace;
+    for (const std::shared_ptr<Run>& run : m_runs) {
+        run->setPace(m_pace);
+    }
 }
 
 void Race::advance(const std::array<const RunStatus*, 2>& statuses)
 {
     // A larger lead lets the runs go further between two calls, but lets them drift apart and delays commands.
-    constexpr double kMaxLeadS = 0.15;
+    const double leadS = 0.15 * std::clamp(m_pace, 1.0, 16.0);
     constexpr double kRoundingS = 1e-10;
     double slowestS = HUGE_VAL;
     bool areAbreast = true;
@@ -86,7 +99,7 @@ void Race::advance(const std::array<const RunStatus*, 2>& statuses)
     if (racing.empty() || mustWait) {
         return;
     }
-    m_horizonS = slowestS + kMaxLeadS;
+    m_horizonS = std::max(m_horizonS, slowestS + leadS);
     for (const std::size_t i : racing) {
         for (const Action& action : m_actions) {
             action(*m_runs[i], *statuses[i]);

@@ -12,9 +12,12 @@
 /// A race runs two protocols side by side on the same scenario.
 namespace gossip {
 
+/// Returns the clock of a race on one PC. It can be live only if the workers keep to a step time. Otherwise each side
+/// would take the processor from the other.
+Clock raceClock(const Scenario& scenario);
+
 /// Returns the scenarios of a race between the protocol of \p scenario and \p rival. They are the variants of a
-/// comparison: each has its tuned settings, and both have the same simulated time, so neither can take the processor
-/// from the other.
+/// comparison: each has its tuned settings, and both have the same time on the raceClock().
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data);
 
@@ -28,9 +31,11 @@ class Race {
 public:
     using Action = std::function<void(Run& run, const RunStatus& status)>;
 
-    /// \param runs  Must have been started with RunOptions::horizonS = 0 and a pace.
+    /// \param runs  Must have been started with RunOptions::horizonS = 0. Call setPace() before advance().
     explicit Race(std::array<std::shared_ptr<Run>, 2> runs) : m_runs(std::move(runs)) {}
 
+    /// Like Run::setPace(), for both runs.
+    void setPace(double timesRealTime);
     /// Queues \p action for both runs. advance() applies it once their clocks agree.
     void submit(Action action) { m_actions.push_back(std::move(action)); }
     /// Lets the runs proceed a little, given their latest statuses. Call it many times a second.
@@ -41,6 +46,7 @@ private:
     std::vector<Action> m_actions;
     /// The simulated time at which both runs halt until advance() moves it. It is slightly ahead of the slower run.
     double m_horizonS = 0.0;
+    double m_pace = 1.0;
 };
 
 }  // namespace gossip

@@ -3,10 +3,13 @@
 
 #include "engine/core/platform/files.h"
 #include "engine/core/platform/process.h"
+#include "engine/learning/data/partition.h"
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <numeric>
+#include <span>
 #include <tuple>
 
 namespace gossip {
@@ -28,6 +31,24 @@ struct InspectionCounts {
     }
 };
 
+/// \param tested  Must have the probabilities of all test images.
+/// \param seen  The worker's number of training images per class.
+std::vector<DemoOutcome::Example> unseenExamples(const Evaluation& tested, const std::vector<std::uint32_t>& seen,
+                                                 const Dataset& data)
+{
+    std::vector<DemoOutcome::Example> examples;
+    for (const std::uint32_t sample : exampleSamples(data)) {
+        if (seen[data.test.labels[sample]] > 0) {
+            continue;
+        }
+        const auto row = std::size_t(std::ranges::find(tested.sampleIndices, sample) - tested.sampleIndices.begin());
+        const auto probabilities = std::span(tested.probabilities).subspan(row * seen.size(), seen.size());
+        const auto answer = std::size_t(std::ranges::max_element(probabilities) - probabilities.begin());
+        examples.push_back({.sample = sample, .answer = answer});
+    }
+    return examples;
+}
+
 /// Throws if \p json lacks a value or has an empty curve.
 Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const ScenarioDocument& threeFactories)
 {
@@ -43,7 +64,8 @@ Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const Scenario
     };
     const MeasuredRaces::Racer gossip = racer("update-gossip");
     Settings settings = json.at("set");
-    settings.insert(settings.end(), {"protocol.id=" + gossip.protocol, "seed=" + json.at("typical_seed").dump()});
+    settings.insert(settings.end(),
+                    {"clock=simulated", "protocol.id=" + gossip.protocol, "seed=" + json.at("typical_seed").dump()});
     GOSSIP_TRY_ASSIGN(const ScenarioDocument race, threeFactories.with(settings));
     return MeasuredRaces{.typicalRace = race,
                          .count = json.at("races"),
@@ -57,37 +79,51 @@ Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const Scenario
 
 Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run)
 {
-    // The factories learn slowly enough to be watched, and for as long as the presenter talks.
-    const std::string slowly = "training.learning_rate=0.015";
+    Settings settings = {"training.learning_rate=0.015"};  // The factories learn slowly enough to be watched.
     if (run == DemoRun::alone) {
-        return threeFactories.with(
-            {slowly, "protocol.id=isolated", "stop.seconds=0", "stop.steps=" + std::to_string(kDemoSteps)});
+        settings.emplace_back("protocol.id=isolated");
+    } else {
+        settings.insert(settings.end(), {"protocol.id=update-gossip", "protocol.density=0.33"});
     }
-    Settings settings = {slowly, "protocol.id=update-gossip", "protocol.density=0.33", "stop.seconds=3600"};
     if (run == DemoRun::broken) {
+        // In the first seconds, the accuracy swings by tens of points with or without a cut, because the classes are
+        // still nearly tied. The cut comes after that, so that the chart shows what the cut does.
         static_assert(kDemoCutWorker == 1);
-        settings.emplace_back(R"(faults=[{"kind": "partition", "at_s": 2, "for_s": 14, "groups": [[0, 2], [1]]}])");
+        settings.emplace_back(R"(faults=[{"kind": "partition", "at_s": 10, "for_s": 10, "groups": [[0, 2], [1]]}])");
+        settings.emplace_back("stop.seconds=30");
+    } else {
+        settings.insert(settings.end(), {"stop.seconds=0", "stop.steps=" + std::to_string(kDemoSteps)});
     }
     return threeFactories.with(settings);
 }
 
-Result<DemoErrors> demoErrors(Run& run)
+Result<DemoOutcome> demoOutcome(Run& run, const DatasetPtr& data)
 {
+    const Summary& summary = run.wait();
+    if (summary.outcome != RunState::finished) {
+        return Error{summary.reason};
+    }
+    GOSSIP_TRY_ASSIGN(const ClassMatrix seen, classCounts(run.scenario(), *data));
+    DemoOutcome outcome{.seconds = summary.final.metrics.timeS,
+                        .bytesSent = summary.final.metrics.bytesSent,
+                        .wasSlowed = run.scenario().workers.stepMs > 0.0,
+                        .data = data};
     InspectionCounts good;
     InspectionCounts defects;
     for (int worker = 0; worker < run.scenario().workers.count; ++worker) {
-        GOSSIP_TRY_ASSIGN(const Evaluation tested, run.evaluate({worker}));
-        for (std::size_t label = 0; label < tested.confusion.size(); ++label) {
-            if (label == 0) {
-                good.add(tested.confusion[label]);
-            } else {
-                defects.add(tested.confusion[label]);
-            }
+        GOSSIP_TRY_ASSIGN(const Evaluation tested, run.evaluate({worker}, {.probabilities = true}));
+        good.add(tested.confusion.front());
+        for (std::size_t label = 1; label < tested.confusion.size(); ++label) {
+            defects.add(tested.confusion[label]);
+        }
+        if (worker == kDemoShownWorker) {
+            outcome.examples = unseenExamples(tested, seen[kDemoShownWorker], *data);
         }
     }
-    return DemoErrors{.missed = defects.passed / defects.images,
-                      .falseAlarms = 1.0 - good.passed / good.images,
-                      .defects = std::uint64_t(defects.images) / run.scenario().workers.count};
+    outcome.defects = std::uint64_t(defects.images) / seen.size();
+    outcome.missed = defects.passed / defects.images;
+    outcome.falseAlarms = 1.0 - good.passed / good.images;
+    return outcome;
 }
 
 Result<DemoRaces> readDemoRaces(const ScenarioDocument& threeFactories)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/data/dataset.h"
 #include "engine/run/run.h"
 #include "engine/scenario/scenario_document.h"
 
@@ -25,18 +26,32 @@ inline constexpr int kDemoCutWorker = 1;
 /// The runs of the demo: without communication, with gossip, and with gossip during a network partition.
 enum class DemoRun { alone, together, broken };
 
-/// Returns \p threeFactories as the demo runs it.
+/// Returns \p threeFactories as the demo runs it. Each run ends once it has made its point.
 Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run);
 
-/// The shares of the defective test images that are taken for good, and of the good ones that are rejected.
-struct DemoErrors {
-    double missed = 0.0;
-    double falseAlarms = 0.0;
+/// The factory whose answers the demo's ending shows.
+inline constexpr int kDemoShownWorker = 1;
+
+/// What a run of the demo has achieved and cost. Everything refers to the workers' own models at its end.
+struct DemoOutcome {
+    /// A test image of a kind of defect that kDemoShownWorker has no images of.
+    struct Example {
+        std::uint32_t sample = 0;
+        std::size_t answer =
+            0;  ///< The class that this worker's model gives. 0 is good, so any other finds the defect.
+    };
+    double missed = 0.0;        ///< The share of the defective test images that are taken for good, on average.
+    double falseAlarms = 0.0;   ///< The share of the good ones that are rejected.
     std::uint64_t defects = 0;  ///< The number of defective test images.
+    double seconds = 0.0;
+    std::uint64_t bytesSent = 0;
+    bool wasSlowed = false;              ///< True if the workers were held to a step time.
+    std::vector<Example> examples = {};  ///< Chosen by exampleSamples(), which does not know the answers.
+    DatasetPtr data = {};
 };
 
-/// Tests the workers' own models as they are now, and returns their mean errors. Blocks; see Run::evaluate().
-Result<DemoErrors> demoErrors(Run& run);
+/// Waits for the end of \p run, and tests its models on all test images of \p data. Fails if the run has failed.
+Result<DemoOutcome> demoOutcome(Run& run, const DatasetPtr& data);
 
 /// Comparisons of the three factories on one network, which tests/bench/demo_races.py has run beforehand.
 struct MeasuredRaces {

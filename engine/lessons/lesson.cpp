@@ -182,11 +182,67 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "typical") {
         return assign(readTypicalResult(value, path), step.typical);
     }
-    if (key == "rule" || key == "solution") {
+    if (key == "rule" || key == "solution" || key == "pass") {
         return {};  // readStep() reads them, because they come before and after "do".
     }
-    return unknownKey(path, key,
-                      {"id", "do", "controls", "observe", "chart", "limits", "typical", "race", "rule", "solution"});
+    return unknownKey(
+        path, key,
+        {"id", "do", "controls", "observe", "chart", "limits", "typical", "race", "rule", "solution", "pass"});
+}
+
+/// Returns a text that is equal for two scenarios with the same data.
+std::string dataKeyOf(const Scenario& scenario)
+{
+    Json document = Json::parse(toJson(scenario));
+    return document["workload"].dump() + document["dataset"].dump();
+}
+
+Result<void> checkIsReproducible(const Scenario& scenario, const std::string& path)
+{
+    if (scenario.clock != Clock::simulated || scenario.stop.seconds <= 0.0) {
+        return error(GOSSIP_TEXT("%1: the scenario must be reproducible and end by itself; set \"clock\": "
+                                 "\"simulated\" and stop.seconds"),
+                     {path});
+    }
+    return {};
+}
+
+Result<std::optional<std::uint64_t>> readMessageCount(const Json& pass, const char* key, const std::string& path)
+{
+    constexpr double kMaxMessages = 1e9;
+    if (!pass.contains(key)) {
+        return std::optional<std::uint64_t>();
+    }
+    GOSSIP_TRY_ASSIGN(const std::int64_t count, readInteger(pass[key], pathTo(path, key), 1, kMaxMessages));
+    return std::optional(std::uint64_t(count));
+}
+
+Result<ScenarioDocument> readVariation(const ScenarioDocument& document, const Json& changes, const std::string& path)
+{
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument variation, scenarioWithChanges(document, changes, path));
+    GOSSIP_TRY(checkIsReproducible(variation.scenario(), path));
+    const bool runsRule = variation.scenario().protocol.id == kRuleId;
+    if (!runsRule || dataKeyOf(variation.scenario()) != dataKeyOf(document.scenario())) {
+        return error(GOSSIP_TEXT("%1: a variation must keep the data and the protocol of its step"), {path});
+    }
+    return variation;
+}
+
+/// The accuracy becomes the target of the step's scenario, so that the chart shows it.
+Result<void> readPassCondition(const Json& json, const std::string& path, LessonStep& step)
+{
+    GOSSIP_TRY(requireObject(json, path, {"accuracy", "max_messages", "messages_per_pair", "also_with"}));
+    if (json.contains("accuracy")) {
+        const Json target = {{"evaluation.goal", json["accuracy"]}};
+        GOSSIP_TRY_ASSIGN(step.document, scenarioWithChanges(step.document, target, pathTo(path, "accuracy")));
+    }
+    GOSSIP_TRY_ASSIGN(step.pass.maxMessages, readMessageCount(json, "max_messages", path));
+    GOSSIP_TRY_ASSIGN(step.pass.messagesPerPair, readMessageCount(json, "messages_per_pair", path));
+    if (json.contains("also_with")) {
+        GOSSIP_TRY_ASSIGN(step.pass.variation,
+                          readVariation(step.document, json["also_with"], pathTo(path, "also_with")));
+    }
+    return {};
 }
 
 /// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
@@ -195,11 +251,7 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
     if (step.id.empty()) {
         return error(GOSSIP_TEXT("%1: this key is required"), {pathTo(path, "id")});
     }
-    if (step.scenario().clock != Clock::simulated || step.scenario().stop.seconds <= 0.0) {
-        return error(GOSSIP_TEXT("%1: the scenario must be reproducible and end by itself; set \"clock\": "
-                                 "\"simulated\" and stop.seconds"),
-                     {path});
-    }
+    GOSSIP_TRY(checkIsReproducible(step.scenario(), path));
     const NameList& metricNames = metricNamesOf(step);
     for (const auto& [key, metric] : {std::pair("observe", step.observed), std::pair("chart", step.charted)}) {
         if (!metric.empty() && !contains(metricNames, metric)) {
@@ -228,6 +280,12 @@ Result<LessonStep> readStep(const Json& json, const std::string& path, const Sce
         GOSSIP_TRY_ASSIGN(const ScenarioDocument solved,
                           scenarioWithRule(step.document, json["solution"], folder, pathTo(path, "solution")));
         step.solution = solved.scenario().protocol.script;
+    }
+    if (json.contains("pass")) {
+        if (!step.isExercise()) {
+            return error(GOSSIP_TEXT("%1: this key is required"), {pathTo(path, "solution")});
+        }
+        GOSSIP_TRY(readPassCondition(json["pass"], pathTo(path, "pass"), step));
     }
     GOSSIP_TRY(checkStep(step, path));
     return step;
@@ -286,13 +344,6 @@ Result<FurtherReading> readFurtherReading(const Json& json, const std::string& p
     return link;
 }
 
-/// Returns a text that is equal for two steps with the same data.
-std::string dataKeyOf(const LessonStep& step)
-{
-    Json document = Json::parse(toJson(step.scenario()));
-    return document["workload"].dump() + document["dataset"].dump();
-}
-
 /// Reads the steps, and checks that their ids are distinct and that each rival is an earlier step with the same data.
 Result<std::vector<LessonStep>> readSteps(const std::vector<LocatedEntry>& entries, const ScenarioDocument& common,
                                           const fs::path& folder)
@@ -305,7 +356,7 @@ Result<std::vector<LessonStep>> readSteps(const std::vector<LocatedEntry>& entri
         if (contains(ids, step.id)) {
             return listedTwice(pathTo(entry.location, "id"), Json(step.id));
         }
-        NameList& idsWithSameData = idsByData[dataKeyOf(step)];  // The two runs of a race share one dataset.
+        NameList& idsWithSameData = idsByData[dataKeyOf(step.scenario())];  // The two runs of a race share one dataset.
         if (!step.rival.empty() && !contains(idsWithSameData, step.rival)) {
             return notAllowed(pathTo(entry.location, "race"), Json(step.rival), idsWithSameData);
         }
@@ -379,7 +430,7 @@ Result<void> checkLimits(const LessonStep& step, std::size_t index, bool isOpenQ
     if (isOpenQuestion && !step.limits.empty()) {
         return error(GOSSIP_TEXT("%1: a step without an explanation is an open question and has no limits"), {path});
     }
-    if (!isOpenQuestion && !step.solution.empty()) {
+    if (!isOpenQuestion && step.isExercise()) {
         return error(
             GOSSIP_TEXT("%1: a step with a solution is an exercise, and has an answer instead of an explanation"),
             {pathTo(std::string(kStepsFile) + ": steps", index)});

@@ -34,6 +34,14 @@ struct TypicalResult {
     double maximum = 0.0;
 };
 
+/// What a student's rule must do to pass an exercise, besides ending at the target accuracy of its scenario.
+struct PassCondition {
+    std::optional<std::uint64_t> maxMessages;      ///< The budget for all workers together.
+    std::optional<std::uint64_t> messagesPerPair;  ///< What each worker must send to each other one.
+    /// A variation of the experiment that the rule must pass too, so that it cannot be tailored to the known one.
+    std::optional<ScenarioDocument> variation;
+};
+
 /// One experiment of a lesson, with its question.
 struct LessonStep {
     std::string id;
@@ -56,12 +64,14 @@ struct LessonStep {
     LessonText formula;                    ///< If not empty, it stands in for the lesson's during this step.
     std::string solution;                  ///< Makes an open question an exercise: the text of a rule that solves it.
     std::optional<TypicalResult> typical;  ///< As measured by the lesson's author. In an exercise, of its solution.
+    PassCondition pass;                    ///< Applies to an exercise.
 
     [[nodiscard]] const Scenario& scenario() const { return document.scenario(); }
+    [[nodiscard]] bool isExercise() const { return !solution.empty(); }
     /// Returns true if the experiment is the same for every student and its outcome is guessed.
     [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty(); }
     /// Returns true if the answer key runs this step: it has an answer, or it is an exercise with a measured solution.
-    [[nodiscard]] bool isInAnswerKey() const { return hasAnswer() || (!observed.empty() && !solution.empty()); }
+    [[nodiscard]] bool isInAnswerKey() const { return hasAnswer() || (!observed.empty() && isExercise()); }
 };
 
 /// A link to further reading.

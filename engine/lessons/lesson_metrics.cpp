@@ -99,7 +99,7 @@ Result<void> runLessonStep(const LessonStep& step, DatasetPtr data, const std::s
 {
     Scenario scenario = step.scenario();
     scenario.seed += answers.seeds.size();
-    if (!step.solution.empty()) {
+    if (step.isExercise()) {
         scenario.protocol.script = step.solution;
     }
     GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, std::move(data), {}));

@@ -2,9 +2,11 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
 #include "engine/report/figure.h"
 
 #include <array>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <variant>
@@ -82,7 +84,26 @@ struct GossipDrawing {
     LocalizedText linkCaption;
 };
 
-using Block = std::variant<Paragraph, Description, MetricGroup, Table, FigureRow, GossipDrawing>;
+/// Two ways of training side by side, each with its miss rate and its model's answers on a few defects.
+struct MissRateCards {
+    struct Example {
+        std::vector<std::uint8_t> pixels;  ///< Channels × height × width.
+        ImageShape shape;
+        LocalizedText answer;
+        bool isFound = false;
+    };
+    struct Card {
+        LocalizedText title;
+        LocalizedText missRate;
+        std::vector<Example> examples;
+    };
+    Card alone;
+    Card together;
+    LocalizedText rateCaption;
+    LocalizedText examplesCaption;
+};
+
+using Block = std::variant<Paragraph, Description, MetricGroup, Table, FigureRow, GossipDrawing, MissRateCards>;
 using Blocks = std::vector<Block>;
 
 /// Appends a paragraph, unless there are no sentences.

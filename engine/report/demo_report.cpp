@@ -18,6 +18,9 @@ TextArgument racerName(const MeasuredRaces::Racer& racer)
     if (racer.protocol == "allreduce") {
         return translatable(GOSSIP_TEXT("All-reduce"));
     }
+    if (racer.protocol == "update-gossip") {
+        return translatable(GOSSIP_TEXT("Gossip"));
+    }
     return protocolLabel(racer.protocol);
 }
 
@@ -32,15 +35,60 @@ GossipVerdict verdictAgainst(const MeasuredRaces::Rival& rival)
     return rival.winner == rival.protocol ? GossipVerdict::lost : GossipVerdict::won;
 }
 
-/// Compares the errors of training alone and together, as soon as both are known.
-LocalizedText demoErrorsText(const std::optional<DemoErrors>& alone, const std::optional<DemoErrors>& together)
+const char* endingHeadline(const DemoOutcome& alone, const DemoOutcome& together)
 {
-    if (!alone || !together) {
-        return {GOSSIP_TEXT("The factories are still training…"), {}};
+    constexpr double kNoticeable = 0.02;  // On a few hundred test images, a smaller difference may be chance.
+    constexpr double kFewLeft = 0.1;      // As a share of the defects that are missed alone.
+    if (together.missed > alone.missed - kNoticeable) {
+        return GOSSIP_TEXT("In this run, gossip did not help the factories find more defects.");
     }
-    return {GOSSIP_TEXT("Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4."),
-            {formatPercent(alone->missed), formatPercent(together->missed), formatPercent(alone->falseAlarms),
-             formatPercent(together->falseAlarms), formatCount(together->defects)}};
+    if (together.falseAlarms > alone.falseAlarms + kNoticeable) {
+        return GOSSIP_TEXT("Together, the factories miss fewer defects, but reject more good parts.");
+    }
+    if (together.missed > kFewLeft * alone.missed) {
+        return GOSSIP_TEXT("Together, the factories miss fewer defects.");
+    }
+    return GOSSIP_TEXT("Together, the factories find the defects that each would miss.");
+}
+
+MissRateCards::Example answeredExample(const DemoOutcome::Example& example, const Dataset& data)
+{
+    const auto nameOf = [&data](std::size_t label) { return classLabel(data.classNames[label], /*isBuiltIn=*/true); };
+    const std::size_t truth = data.test.labels[example.sample];
+    const char* answer = GOSSIP_TEXT("%1: found\n(as %2)");
+    if (example.answer == 0) {
+        answer = GOSSIP_TEXT("%1: missed");
+    } else if (example.answer == truth) {
+        answer = GOSSIP_TEXT("%1: found");
+    }
+    const std::uint8_t* pixels = data.test.pixels.data() + example.sample * data.shape.size();
+    return {.pixels = {pixels, pixels + data.shape.size()},
+            .shape = data.shape,
+            .answer = {answer, {nameOf(truth), nameOf(example.answer)}},
+            .isFound = example.answer != 0};
+}
+
+MissRateCards::Card missRateCard(const char* title, const DemoOutcome& outcome)
+{
+    MissRateCards::Card card{
+        .title = {title, {}}, .missRate = verbatim(formatCompactPercent(outcome.missed)), .examples = {}};
+    for (const DemoOutcome::Example& example : outcome.examples) {
+        card.examples.push_back(answeredExample(example, *outcome.data));
+    }
+    return card;
+}
+
+MetricGroup gossipCosts(const DemoOutcome& alone, const DemoOutcome& together)
+{
+    const char* const time =
+        together.wasSlowed ? GOSSIP_TEXT("Training time, slowed for viewing") : GOSSIP_TEXT("Training time");
+    const std::string falseAlarms = formatCompactPercent(together.falseAlarms);
+    const std::string falseAlarmsAlone = formatCompactPercent(alone.falseAlarms);
+    const char* const comparison = falseAlarms == falseAlarmsAlone ? GOSSIP_TEXT("False alarms, %1 either way")
+                                                                   : GOSSIP_TEXT("False alarms, against %1 alone");
+    return {.items = {{{time, {}}, localizedSeconds(together.seconds, 1.0)},
+                      {{GOSSIP_TEXT("Sent in all, and no images"), {}}, localizedBytes(double(together.bytesSent))},
+                      {{comparison, {falseAlarmsAlone}}, verbatim(falseAlarms)}}};
 }
 
 }  // namespace
@@ -52,16 +100,16 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
         std::ranges::minmax(races.allReduce, races.localSgd, std::greater(), verdictAgainst);
     const std::string loss = formatCompactPercent(races.typicalRace.scenario().network.packetLoss);
     if (verdictAgainst(stronger) == GossipVerdict::lost) {
-        return {GOSSIP_TEXT("At %1 packet loss, update gossip loses to %2."), {loss, racerName(stronger)}};
+        return {GOSSIP_TEXT("At %1 packet loss, gossip loses to %2."), {loss, racerName(stronger)}};
     }
     const std::vector<TextArgument> arguments{loss, racerName(weaker), racerName(stronger)};
     if (verdictAgainst(stronger) == GossipVerdict::won) {
-        return {GOSSIP_TEXT("At %1 packet loss, update gossip beats %2 and %3."), arguments};
+        return {GOSSIP_TEXT("At %1 packet loss, gossip beats %2 and %3."), arguments};
     }
     if (verdictAgainst(weaker) == GossipVerdict::won) {
-        return {GOSSIP_TEXT("At %1 packet loss, update gossip beats %2 but not %3."), arguments};
+        return {GOSSIP_TEXT("At %1 packet loss, gossip beats %2 but not %3."), arguments};
     }
-    return {GOSSIP_TEXT("At %1 packet loss, update gossip does not beat %2 or %3."), arguments};
+    return {GOSSIP_TEXT("At %1 packet loss, gossip does not beat %2 or %3."), arguments};
 }
 
 // These fixed sentences describe the demo's races, which were measured beforehand. Unlike the headline, they do not
@@ -73,7 +121,7 @@ LocalizedText raceCause(const MeasuredRaces& races)
                             "SGD, which waits only now and then."),
                 {}};
     }
-    return {GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over update "
+    return {GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over "
                         "gossip may be chance."),
             {}};
 }
@@ -85,15 +133,14 @@ LocalizedText raceWinCounts(const MeasuredRaces& races)
                              {racerName(rival), std::to_string(rival.gossipWon), std::to_string(rival.gossipLost),
                               std::to_string(races.count - rival.gossipWon - rival.gossipLost)}};
     };
-    return {GOSSIP_TEXT("Update gossip %1, and %2."), {against(races.allReduce), against(races.localSgd)}};
+    return {GOSSIP_TEXT("Gossip %1, and %2."), {against(races.allReduce), against(races.localSgd)}};
 }
 
 LocalizedText raceConditions(const MeasuredRaces& races)
 {
     const NetworkSpec& network = races.typicalRace.scenario().network;
-    return {GOSSIP_TEXT(
-                "Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. Update gossip sends to all "
-                "peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time."),
+    return {GOSSIP_TEXT("Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. GoSGD is an older "
+                        "kind of gossip, which sends to one peer at a time."),
             {formatShortest(network.latencyMs), formatCompactPercent(network.packetLoss)}};
 }
 
@@ -135,58 +182,55 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
     return figure;
 }
 
-DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>& alone,
-                        const std::optional<DemoErrors>& together)
+DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together)
 {
-    const auto item = [](const char* heading, const char* text) {
-        return DemoSummary::Item{{heading, {}}, {text, {}}};
-    };
-    DemoSummary summary{
-        .headline = {GOSSIP_TEXT("Gossip shares what the factories know, but not their images."), {}},
-        .explanation = {GOSSIP_TEXT("These numbers come from synthetic images. Real ones are harder, so try your own."),
-                        {}},
-        .drawing = {.sites = {},
-                    .siteCaption = {GOSSIP_TEXT("The images stay here"), {}},
-                    .linkCaption = {GOSSIP_TEXT("Only learning travels"), {}}},
-        .lists = {}};
-    for (std::size_t i = 0; i < summary.drawing.sites.size(); ++i) {
-        summary.drawing.sites[i] = {GOSSIP_TEXT("PC of Factory %1"), {std::string(1, char('A' + i))}};
-    }
-    summary.lists[0] = {
-        {GOSSIP_TEXT("What gossip is for"), {}},
-        {{{GOSSIP_TEXT("Shared knowledge."), {}}, demoErrorsText(alone, together)},
-         item(GOSSIP_TEXT("No images moved."), GOSSIP_TEXT("The PCs send only what their models have learned.")),
-         item(GOSSIP_TEXT("No server."), GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU. A study "
-                                                     "still needs its leading PC, and waits for it to come back.")),
-         {{GOSSIP_TEXT("No waiting."), {}}, raceHeadline(races.withLoss)}}};
-    summary.lists[1] = {
-        {GOSSIP_TEXT("What it is not for"), {}},
-        {{{GOSSIP_TEXT("Speed, if the PCs are alike and the network is good."), {}}, raceHeadline(races.withoutLoss)},
-         item(GOSSIP_TEXT("Images that you may collect in one place."),
-              GOSSIP_TEXT("Training there is simpler, and at least as accurate.")),
-         item(GOSSIP_TEXT("Partners whom you do not trust."),
-              GOSSIP_TEXT("A model can reveal something about the images from which it has learned."))}};
-    return summary;
+    const std::string factory(1, char('A' + kDemoShownWorker));
+    return {.headline = {endingHeadline(alone, together), {}},
+            .explanation = {GOSSIP_TEXT("Tested on %1 synthetic defects. Real ones are harder, so try your own."),
+                            {formatCount(together.defects)}},
+            .cards = {.alone = missRateCard(GOSSIP_TEXT("Each factory alone"), alone),
+                      .together = missRateCard(GOSSIP_TEXT("With gossip"), together),
+                      .rateCaption = {GOSSIP_TEXT("of the defects missed"), {}},
+                      .examplesCaption = {GOSSIP_TEXT("What Factory %1 says about the other factories’ defects"),
+                                          {factory}}},
+            .costs = gossipCosts(alone, together)};
 }
 
-Document demoHandout(const DemoSummary& summary, const MeasuredRaces& races)
+Section gossipLimits(const DemoRaces& races)
 {
-    const Scenario& scenario = races.typicalRace.scenario();
+    Section limits{{GOSSIP_TEXT("When gossip does not help"), {}}, {}};
+    const auto add = [&limits](const char* heading, const LocalizedText& text) {
+        addParagraph(limits.blocks, Paragraph::Kind::listItem, {{heading, {}}, text});
+    };
+    add(GOSSIP_TEXT("You may collect the images in one place."),
+        {GOSSIP_TEXT("Training there is simpler, and at least as accurate."), {}});
+    add(GOSSIP_TEXT("You do not trust your partners."),
+        {GOSSIP_TEXT("A model can reveal something about the images from which it has learned."), {}});
+    if (verdictAgainst(races.withoutLoss.allReduce) != GossipVerdict::won) {
+        add(GOSSIP_TEXT("You want speed, and have equal PCs on a good network."),
+            {GOSSIP_TEXT(
+                 "In %1 such races, gossip was no faster than the usual method, in which the PCs wait for each other."),
+             {std::to_string(races.withoutLoss.count)}});
+    }
+    return limits;
+}
+
+Document demoHandout(const DemoEnding& ending, const DemoRaces& races)
+{
+    const Scenario& scenario = races.withLoss.typicalRace.scenario();
     Document document{.title = scenario.title,
                       .kind = {GOSSIP_TEXT("Handout of Gossip Lab’s guided demo"), {}},
-                      .conditions = summary.explanation,
-                      .blocks = {Paragraph{Paragraph::Kind::headline, {summary.headline}}, summary.drawing},
+                      .conditions = ending.explanation,
+                      .blocks = {Paragraph{Paragraph::Kind::headline, {ending.headline}}, ending.cards, ending.costs},
                       .date = formatLocalDate(std::chrono::system_clock::now()),
                       .scenario = scenario};
-    for (const DemoSummary::List& list : summary.lists) {
-        addParagraph(document.blocks, Paragraph::Kind::heading, {list.title});
-        for (const DemoSummary::Item& item : list.items) {
-            addParagraph(document.blocks, Paragraph::Kind::listItem, {item.heading, item.text});
-        }
-    }
-    addParagraph(document.blocks, Paragraph::Kind::headline, {raceHeadline(races)});
-    document.blocks.emplace_back(FigureRow{{measuredRacesFigure(races)}});
-    addParagraph(document.blocks, Paragraph::Kind::note, {raceCause(races), raceConditions(races)});
+    addParagraph(document.blocks, Paragraph::Kind::heading, {{GOSSIP_TEXT("How it works"), {}}});
+    addParagraph(document.blocks, Paragraph::Kind::plain,
+                 {{GOSSIP_TEXT("Each factory trains on its own images, and tells the others what its model has just "
+                               "learned. This variant is called update gossip."),
+                   {}},
+                  {GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU."), {}}});
+    addSection(document.blocks, gossipLimits(races));
     return document;
 }
 

@@ -22,28 +22,20 @@ LocalizedText raceConditions(const MeasuredRaces& races);
 /// Returns the accuracy in percent over the mean seconds that it takes, with one line per protocol.
 LineFigure measuredRacesFigure(const MeasuredRaces& races);
 
-/// The demo's last scene.
-struct DemoSummary {
-    struct Item {
-        LocalizedText heading;
-        LocalizedText text;
-    };
-    struct List {
-        LocalizedText title;
-        std::vector<Item> items;
-    };
+/// What gossip has gained and cost in the demo.
+struct DemoEnding {
     LocalizedText headline;
     LocalizedText explanation;
-    GossipDrawing drawing;
-    std::array<List, 2> lists;  ///< What gossip is for, and what it is not for.
+    MissRateCards cards;
+    MetricGroup costs;  ///< The time, the traffic and the false alarms.
 };
 
-/// Returns the texts of the last scene.
-/// \param alone, together  Nullopt while they are still being measured.
-DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>& alone,
-                        const std::optional<DemoErrors>& together);
+DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together);
 
-/// Returns \p summary and the chart of \p races as a document of one page.
-Document demoHandout(const DemoSummary& summary, const MeasuredRaces& races);
+/// Says when gossip does not help. Each block is a list item with a heading and one more sentence.
+Section gossipLimits(const DemoRaces& races);
+
+/// Returns \p ending and the limits of gossip as a document of one page.
+Document demoHandout(const DemoEnding& ending, const DemoRaces& races);
 
 }  // namespace gossip::report

@@ -99,7 +99,7 @@ Document sheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::
         Section section{{GOSSIP_TEXT("Question %1"), {std::to_string(i + 1)}}, {}};
         addParagraph(section.blocks, Kind::plain,
                      {verbatim(step.scenario().description.at(language)), verbatim(step.question.at(language))});
-        if (step.solution.empty()) {  // The formula of an exercise describes only the rule that it starts from.
+        if (!step.isExercise()) {  // The formula of an exercise describes only the rule that it starts from.
             addLessonText(section.blocks, Kind::formula, step.formula.at(language));
         }
         complete(step, section.blocks);
@@ -159,14 +159,13 @@ Paragraph predictionField(const LessonStep& step, const std::string& language)
 /// Appends the step's rule, if it has one, and the space in which the student answers.
 void addStudentPart(const Lesson& lesson, const LessonStep& step, const std::string& language, Blocks& blocks)
 {
-    const bool isExercise = !step.solution.empty();
     addLessonText(blocks, Kind::code, step.scenario().protocol.script);
-    if (isExercise) {
+    if (step.isExercise()) {
         addParagraph(blocks, Kind::plain,
                      {{GOSSIP_TEXT("Start from the rule above. Hand in your rule as a .lua file, and this sheet "
                                    "with your result and why the rule works. It will be checked with:"),
                        {}}});
-        addLessonText(blocks, Kind::code, "gossiplab-cli run " + lesson.id + "/" + step.id + " --rule FILE.lua");
+        addLessonText(blocks, Kind::code, "gossiplab-cli grade " + lesson.id + "/" + step.id + " FILE.lua");
     }
     const Paragraph emptyLine = ruledLine(kWideSpace);
     if (step.hasAnswer()) {
@@ -176,7 +175,7 @@ void addStudentPart(const Lesson& lesson, const LessonStep& step, const std::str
         blocks.emplace_back(emptyLine);
         return;
     }
-    const std::size_t emptyLines = isExercise ? 6 : 2;  // An exercise fills a page.
+    const std::size_t emptyLines = step.isExercise() ? 6 : 2;  // An exercise fills a page.
     for (const char* title : {GOSSIP_TEXT("What you tried"), GOSSIP_TEXT("What you found")}) {
         blocks.emplace_back(ruledLine(title));
         blocks.insert(blocks.end(), emptyLines, emptyLine);
@@ -186,7 +185,7 @@ void addStudentPart(const Lesson& lesson, const LessonStep& step, const std::str
 /// Appends the model answer and the solution of a step that asks for no prediction.
 void addOpenQuestionAnswer(const LessonStep& step, const std::string& language, Blocks& blocks)
 {
-    if (step.solution.empty()) {
+    if (!step.isExercise()) {
         addParagraph(blocks, Kind::note,
                      {{GOSSIP_TEXT("Open question: the result depends on what the student tries."), {}}});
     }
@@ -204,9 +203,7 @@ void addGradingCommand(const Lesson& lesson, const LessonStep& step, Blocks& blo
                  {{GOSSIP_TEXT("This command marks a folder of handed-in files, with the seed that the students "
                                "had. Of a scenario file, only the rule counts."),
                    {}}});
-    addLessonText(blocks, Kind::code,
-                  "gossiplab-cli compare " + lesson.id + "/" + step.id + " --seeds " +
-                      std::to_string(step.scenario().seed) + " --rule homework/*");
+    addLessonText(blocks, Kind::code, "gossiplab-cli grade " + lesson.id + "/" + step.id + " homework -o grades.csv");
 }
 
 }  // namespace

@@ -324,8 +324,8 @@ Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, Pen
 /// Plans the evaluation of the output model as it would be if the run ended now.
 void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
-    if (snapshot.islands
-            .empty()) {  // On the live clock, all workers may have restarted since the islands were computed.
+    // On the live clock, all workers may have restarted since the islands were computed.
+    if (snapshot.islands.empty()) {
         return;
     }
     const bool isAlone = m_group.isLocalOnlyTraining();

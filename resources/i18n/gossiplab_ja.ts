@@ -19,6 +19,18 @@
         <source>formula</source>
         <translation>式</translation>
     </message>
+    <message>
+        <source>test loss</source>
+        <translation>テスト損失</translation>
+    </message>
+    <message>
+        <source>budget: %1</source>
+        <translation>上限：%1通</translation>
+    </message>
+    <message>
+        <source>sent: %1</source>
+        <translation>送信：%1通</translation>
+    </message>
 </context>
 <context>
     <name>CropDialog</name>
@@ -49,6 +61,21 @@
     <message>
         <source>Apply</source>
         <translation>適用</translation>
+    </message>
+</context>
+<context>
+    <name>ImageActions</name>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1に書き込めません：%2</translation>
+    </message>
+    <message>
+        <source>Copy image</source>
+        <translation>画像をコピー</translation>
+    </message>
+    <message>
+        <source>Save image…</source>
+        <translation>画像を保存…</translation>
     </message>
 </context>
 <context>
@@ -118,6 +145,14 @@
         <source>Largest group</source>
         <translation>最大のグループ</translation>
     </message>
+    <message>
+        <source>Preparing…</source>
+        <translation>準備中…</translation>
+    </message>
+    <message>
+        <source>no contact</source>
+        <translation>応答なし</translation>
+    </message>
 </context>
 <context>
     <name>RunTexts</name>
@@ -180,7 +215,7 @@
     </message>
     <message>
         <source>All workers are running and connected again.</source>
-        <translation>すべてのPCが復旧し、再びつながりました。</translation>
+        <translation>すべて復旧し、再びつながりました。</translation>
     </message>
     <message>
         <source>This PC’s processor is the limit. Use fewer workers or the simulated clock.</source>
@@ -263,12 +298,48 @@
         <translation>PC 1台</translation>
     </message>
     <message>
-        <source>%1: ends at %2, after %3 and %4.</source>
-        <translation>%1：%3、通信量%4で、最終%2です。</translation>
+        <source>Alone</source>
+        <translation>単独では</translation>
     </message>
     <message>
-        <source>%1: %2 after %3 and %4; ends at %5.</source>
-        <translation>%1：%3、通信量%4で%2に到達し、最終%5です。</translation>
+        <source>With %1</source>
+        <translation>%1では</translation>
+    </message>
+    <message>
+        <source>%1 and %2 of traffic</source>
+        <translation>%1・通信量%2</translation>
+    </message>
+    <message>
+        <source>%1, the workers reached %2 after %3, and ended at %4.</source>
+        <translation>%1、%3で%2に達し、最後は%4でした。</translation>
+    </message>
+    <message>
+        <source>%1, the workers ended at %2 after %3.</source>
+        <translation>%1、%3で最後は%2でした。</translation>
+    </message>
+    <message>
+        <source>The exported model gets %1.</source>
+        <translation>エクスポートされる共同モデルは%1です。</translation>
+    </message>
+    <message>
+        <source>no contact with %1, so this PC only</source>
+        <translation>%1と通信できず、このPCのみの値</translation>
+    </message>
+    <message>
+        <source>no contact with %1</source>
+        <translation>%1と通信できず</translation>
+    </message>
+    <message>
+        <source>Training stood still for %1.</source>
+        <translation>学習は%1止まっていました。</translation>
+    </message>
+    <message>
+        <source>%1, this PC ended at %2.</source>
+        <translation>%1、このPCの最終結果は%2でした。</translation>
+    </message>
+    <message>
+        <source>No contact with %1. This PC goes on.</source>
+        <translation>%1と通信できません。このPCは学習を続けます。</translation>
     </message>
 </context>
 <context>
@@ -1819,7 +1890,7 @@
     </message>
     <message>
         <source>Local only</source>
-        <translation>各拠点のみで学習</translation>
+        <translation>単独で学習</translation>
     </message>
     <message>
         <source>%1 used different data from the earlier runs, so they cannot be compared</source>
@@ -2603,7 +2674,7 @@
     </message>
     <message>
         <source>The run was stopped by the user.</source>
-        <translation>実行を手動で終了しました。</translation>
+        <translation>実行を中止しました。</translation>
     </message>
     <message>
         <source>%1 However, the training of %2 of %3 workers diverged under the Byzantine fault.</source>
@@ -3219,7 +3290,7 @@
     </message>
     <message>
         <source>What happens to a lost message: best-effort drops it, and reliable retransmits it until it arrives.</source>
-        <translation>メッセージが欠落したときの動作です。「再送なし」ではそのまま破棄し、「再送あり」では届くまで再送します。</translation>
+        <translation>メッセージが失われたときの動作です。「再送なし」ではそのまま破棄し、「再送あり」では届くまで再送します。</translation>
     </message>
     <message>
         <source>Timeout</source>
@@ -5735,7 +5806,7 @@
     </message>
     <message>
         <source>The run was stopped by the user. Its results are estimates from %1 of the test samples and %2 of the workers.</source>
-        <translation>実行を手動で終了しました。結果は、テストデータ%1件とワーカー%2台から求めた推定値です。</translation>
+        <translation>実行を中止しました。結果は、テストデータ%1件と%2台分のモデルから求めた推定値です。</translation>
     </message>
     <message>
         <source>It applies only to images, and these data are a table.</source>
@@ -6096,10 +6167,6 @@
     <message>
         <source>%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, formula and notation, and each step (##) by ### formula, ask, explain and answer</source>
         <translation>%1、%2行目：この見出しは使用できません。タイトル（#）の後には### concepts、setup、formula、notationを、各ステップ（##）の後には### formula、ask、explain、answerを記述できます</translation>
-    </message>
-    <message>
-        <source>Both protocols have the same learning rate.</source>
-        <translation>学習率はどちらの方式も同じです。</translation>
     </message>
     <message>
         <source>Consensus distance left [%]</source>
@@ -6902,60 +6969,8 @@
         <translation>正解率［%］：事前に測定した%1回の平均</translation>
     </message>
     <message>
-        <source>The factories are still training…</source>
-        <translation>各工場はまだ学習中です…</translation>
-    </message>
-    <message>
-        <source>These numbers come from synthetic images. Real ones are harder, so try your own.</source>
-        <translation>数値は合成画像によるものです。実際の画像はより難しいため、自社の画像でお試しください。</translation>
-    </message>
-    <message>
-        <source>Only learning travels</source>
-        <translation>学んだ内容だけを送信</translation>
-    </message>
-    <message>
-        <source>PC of Factory %1</source>
-        <translation>%1工場のPC</translation>
-    </message>
-    <message>
-        <source>What gossip is for</source>
-        <translation>ゴシップ学習でできること</translation>
-    </message>
-    <message>
-        <source>Shared knowledge.</source>
-        <translation>知識を共有できます。</translation>
-    </message>
-    <message>
-        <source>No images moved.</source>
-        <translation>画像を工場の外に出しません。</translation>
-    </message>
-    <message>
-        <source>The PCs send only what their models have learned.</source>
-        <translation>PCが送るのは、モデルが学んだ内容だけです。</translation>
-    </message>
-    <message>
-        <source>No server.</source>
-        <translation>サーバーは要りません。</translation>
-    </message>
-    <message>
-        <source>No waiting.</source>
-        <translation>互いを待ちません。</translation>
-    </message>
-    <message>
-        <source>What it is not for</source>
-        <translation>向いていない場合</translation>
-    </message>
-    <message>
-        <source>Images that you may collect in one place.</source>
-        <translation>画像を1か所に集められる場合。</translation>
-    </message>
-    <message>
         <source>Training there is simpler, and at least as accurate.</source>
         <translation>集めて学習するほうが簡単で、正解率も同等以上です。</translation>
-    </message>
-    <message>
-        <source>Partners whom you do not trust.</source>
-        <translation>相手を信頼できない場合。</translation>
     </message>
     <message>
         <source>A model can reveal something about the images from which it has learned.</source>
@@ -7030,14 +7045,6 @@
         <translation>未到達（最終%1）</translation>
     </message>
     <message>
-        <source>Gossip shares what the factories know, but not their images.</source>
-        <translation>ゴシップ学習は、画像を外に出さずに、工場の知識を共有します。</translation>
-    </message>
-    <message>
-        <source>Speed, if the PCs are alike and the network is good.</source>
-        <translation>PCも回線も良好で、速さを求める場合。</translation>
-    </message>
-    <message>
         <source>%1 The target and the curves refer to the validation data.</source>
         <translation>%1目標の判定とグラフには、検証データを使っています。</translation>
     </message>
@@ -7062,10 +7069,6 @@
         <translation>%1に%2勝%3敗%4引き分け</translation>
     </message>
     <message>
-        <source>Update gossip %1, and %2.</source>
-        <translation>更新ゴシップは%1、%2。</translation>
-    </message>
-    <message>
         <source>Which variant comes closest to the true mean?</source>
         <translation>真の平均に最も近づくのは、どの条件ですか。</translation>
     </message>
@@ -7076,14 +7079,6 @@
     <message>
         <source>Means over the seeds. A run ends when two tests in a row meet the target.</source>
         <translation>値は全試行の平均です。2回続けて目標に達した実行は、そこで終了します。</translation>
-    </message>
-    <message>
-        <source>All-reduce still waits at every step, but needs fewer steps. Its small lead over update gossip may be chance.</source>
-        <translation>All-reduceは毎回待ちますが、少ないステップで学習できます。更新ゴシップとの差は、偶然でも生じる程度です。</translation>
-    </message>
-    <message>
-        <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
-        <translation>不良%5枚の見逃しは単独%1、共同%2。過検出は%3と%4。</translation>
     </message>
     <message>
         <source>No leader answers at %1. Compare the address with its screen, and allow Gossip Lab in the leader’s firewall (TCP and UDP port %2). Or let another PC invite.</source>
@@ -7190,7 +7185,7 @@
         <translation>到達</translation>
     </message>
     <message>
-        <source>not kept</source>
+        <source>fell back</source>
         <translation>維持できず</translation>
     </message>
     <message>
@@ -7235,7 +7230,7 @@
     </message>
     <message>
         <source>Only %1 of %2 messages were delivered, mainly because of message loss on the links.</source>
-        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線でのメッセージの欠落です。</translation>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線でのメッセージの損失です。</translation>
     </message>
     <message>
         <source>Only %1 of %2 messages were delivered, mainly because the run ended while they were on their way. Run for longer, or use faster links.</source>
@@ -7558,26 +7553,6 @@
         <translation>調整後の設定</translation>
     </message>
     <message>
-        <source>At %1 packet loss, update gossip loses to %2.</source>
-        <translation>パケット損失%1なら、更新ゴシップより%2が先着します。</translation>
-    </message>
-    <message>
-        <source>At %1 packet loss, update gossip beats %2 and %3.</source>
-        <translation>パケット損失%1なら、更新ゴシップが%2や%3より先に到達します。</translation>
-    </message>
-    <message>
-        <source>At %1 packet loss, update gossip beats %2 but not %3.</source>
-        <translation>パケット損失%1なら、更新ゴシップは%2より速く、%3と同程度です。</translation>
-    </message>
-    <message>
-        <source>At %1 packet loss, update gossip does not beat %2 or %3.</source>
-        <translation>パケット損失%1なら、更新ゴシップは%2や%3より速いとは言えません。</translation>
-    </message>
-    <message>
-        <source>Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. Update gossip sends to all peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time.</source>
-        <translation>遅延%1 ms、パケット損失%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。従来のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
-    </message>
-    <message>
         <source>Steps per exchange</source>
         <translation>通信1回あたりのステップ数</translation>
     </message>
@@ -7774,10 +7749,6 @@
         <translation>復帰を待ちます。この同意のまま、拠点を減らして続行することもできます。ただし、%1は欠かせません。</translation>
     </message>
     <message>
-        <source>One ordinary PC per factory is enough, without a GPU. A study still needs its leading PC, and waits for it to come back.</source>
-        <translation>各工場に普通のPCが1台あれば十分です。GPUも不要です。ただし、導入評価にはリーダーのPCが必要で、停止した場合は復帰を待ちます。</translation>
-    </message>
-    <message>
         <source>sent in all</source>
         <translation>総通信量</translation>
     </message>
@@ -7810,7 +7781,7 @@
         <translation>%1を除いて導入評価を続行しました。結果とモデルは、この拠点単独のものです。</translation>
     </message>
     <message>
-        <source>The run lost contact with %1 of its workers after %2 s. As the others train on, they forget what their own data lack. The model from just before the loss scores %3, and the final one %4.</source>
+        <source>The run lost contact with %1 of its workers after %2 s. As the others train on, they forget what their own data lack. The model from just before the failure scores %3, and the final one %4.</source>
         <translation>開始から%2秒後に%1台が離脱しました。残りのPCは、学習を続けるうちに、自分のデータにない内容を忘れていきます。離脱直前のモデルの正解率は%3、最終モデルは%4です。</translation>
     </message>
     <message>
@@ -7820,6 +7791,164 @@
     <message>
         <source>This run has no model from before a loss. One is kept only if workers crash or are cut off for good, and others remain.</source>
         <translation>この実行には、離脱直前のモデルがありません。一部のPCが停止または切断されたまま終了した場合にだけ保存されます。</translation>
+    </message>
+    <message>
+        <source>The accuracy is %1, but %2 is needed.</source>
+        <translation>正解率は%1ですが、%2が必要です。</translation>
+    </message>
+    <message>
+        <source>Pairs of sender and receiver with exactly %1 messages: %2 of %3.</source>
+        <translation>ちょうど%1通を送った送信元と宛先の組は、%3組中%2組です。</translation>
+    </message>
+    <message>
+        <source>It sends %1 messages, but the budget is %2.</source>
+        <translation>%1通を送りましたが、上限は%2通です。</translation>
+    </message>
+    <message>
+        <source>It works in the lesson&apos;s experiment, but fails in a variation of it.</source>
+        <translation>教材の実験では基準を満たしますが、条件を変えると満たしません。</translation>
+    </message>
+    <message>
+        <source>%1: a variation must keep the data and the protocol of its step</source>
+        <translation>%1：条件を変える場合も、データとプロトコルはそのステップと同じにしてください</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ方式</translation>
+    </message>
+    <message>
+        <source>In this run, gossip did not help the factories find more defects.</source>
+        <translation>今回は、ゴシップ方式でも見逃しは減りませんでした。</translation>
+    </message>
+    <message>
+        <source>Together, the factories miss fewer defects, but reject more good parts.</source>
+        <translation>共同で学習すると見逃しは減りますが、過検出が増えます。</translation>
+    </message>
+    <message>
+        <source>Together, the factories miss fewer defects.</source>
+        <translation>共同で学習すると、見逃しが減ります。</translation>
+    </message>
+    <message>
+        <source>Together, the factories find the defects that each would miss.</source>
+        <translation>単独では見逃す不良も、共同で学習すれば見つかります。</translation>
+    </message>
+    <message>
+        <source>%1: found</source>
+        <translation>%1：検出</translation>
+    </message>
+    <message>
+        <source>%1: missed</source>
+        <translation>%1：見逃し</translation>
+    </message>
+    <message>
+        <source>Training time, slowed for viewing</source>
+        <translation>学習時間（実演用に減速）</translation>
+    </message>
+    <message>
+        <source>Training time</source>
+        <translation>学習時間</translation>
+    </message>
+    <message>
+        <source>False alarms, %1 either way</source>
+        <translation>過検出はどちらも%1</translation>
+    </message>
+    <message>
+        <source>False alarms, against %1 alone</source>
+        <translation>過検出（単独では%1）</translation>
+    </message>
+    <message>
+        <source>Sent in all, and no images</source>
+        <translation>総通信量（画像は送りません）</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, gossip loses to %2.</source>
+        <translation>パケット損失%1では、ゴシップ方式は%2に負けます。</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, gossip beats %2 and %3.</source>
+        <translation>パケット損失%1では、ゴシップ方式が%2と%3に勝ちます。</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, gossip beats %2 but not %3.</source>
+        <translation>パケット損失%1では、ゴシップ方式は%2に勝ち、%3と互角です。</translation>
+    </message>
+    <message>
+        <source>At %1 packet loss, gossip does not beat %2 or %3.</source>
+        <translation>パケット損失%1では、ゴシップ方式は%2や%3に勝てません。</translation>
+    </message>
+    <message>
+        <source>All-reduce still waits at every step, but needs fewer steps. Its small lead over gossip may be chance.</source>
+        <translation>All-reduceは毎ステップ待ちますが、少ないステップで学習できます。わずかな差は偶然かもしれません。</translation>
+    </message>
+    <message>
+        <source>Gossip %1, and %2.</source>
+        <translation>ゴシップ方式は、%1、%2でした。</translation>
+    </message>
+    <message>
+        <source>Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. GoSGD is an older kind of gossip, which sends to one peer at a time.</source>
+        <translation>遅延%1 ms、パケット損失%2のシミュレーションで、各方式は調整済みです。GoSGDは、一度に1つの相手へ送る従来のゴシップ方式です。</translation>
+    </message>
+    <message>
+        <source>Each factory alone</source>
+        <translation>各工場が単独で学習</translation>
+    </message>
+    <message>
+        <source>With gossip</source>
+        <translation>ゴシップ方式</translation>
+    </message>
+    <message>
+        <source>of the defects missed</source>
+        <translation>不良の見逃し率</translation>
+    </message>
+    <message>
+        <source>What Factory %1 says about the other factories’ defects</source>
+        <translation>ほかの工場の不良に対する%1工場の判定</translation>
+    </message>
+    <message>
+        <source>When gossip does not help</source>
+        <translation>ゴシップ方式が向かない場合</translation>
+    </message>
+    <message>
+        <source>You may collect the images in one place.</source>
+        <translation>画像を1か所に集められる場合。</translation>
+    </message>
+    <message>
+        <source>You do not trust your partners.</source>
+        <translation>相手を信頼できない場合。</translation>
+    </message>
+    <message>
+        <source>You want speed, and have equal PCs on a good network.</source>
+        <translation>PCの性能がそろい回線も良好で、速さが目的の場合。</translation>
+    </message>
+    <message>
+        <source>How it works</source>
+        <translation>仕組み</translation>
+    </message>
+    <message>
+        <source>Each factory trains on its own images, and tells the others what its model has just learned. This variant is called update gossip.</source>
+        <translation>各工場は自工場の画像で学習し、モデルが学んだ内容だけをほかの工場に伝えます。ここでは「更新ゴシップ」という種類を使います。</translation>
+    </message>
+    <message>
+        <source>The study goes on without %1 and its data.</source>
+        <translation>導入評価は、%1とそのデータなしで続行します。</translation>
+    </message>
+    <message>
+        <source>%1: found
+(as %2)</source>
+        <translation>%1：検出
+（%2と判定）</translation>
+    </message>
+    <message>
+        <source>Tested on %1 synthetic defects. Real ones are harder, so try your own.</source>
+        <translation>合成画像の不良%1件での結果です。実際の不良は判別がより難しいため、自社の画像でお試しください。</translation>
+    </message>
+    <message>
+        <source>In %1 such races, gossip was no faster than the usual method, in which the PCs wait for each other.</source>
+        <translation>この条件で%1回競争したところ、PCが互いを待つ一般的な方式より速くはなりませんでした。</translation>
+    </message>
+    <message>
+        <source>One ordinary PC per factory is enough, without a GPU.</source>
+        <translation>各工場に普通のPCが1台あれば十分で、GPUは不要です。</translation>
     </message>
 </context>
 <context>
@@ -8088,7 +8217,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Stop</source>
-        <translation>終了</translation>
+        <translation>中止</translation>
     </message>
     <message>
         <source>Export…</source>
@@ -8193,6 +8322,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Choose a setting and its values. Start runs each protocol with each value.</source>
         <translation>設定とその値を選んでください。「開始」を押すと、各プロトコルをそれぞれの値で実行します。</translation>
+    </message>
+    <message>
+        <source>Another comparison is running. Wait for it or stop it, and then ask again.</source>
+        <translation>別の比較を実行中です。終わるのを待つか中止してから、もう一度お試しください。</translation>
     </message>
 </context>
 <context>
@@ -8407,10 +8540,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>単独</translation>
     </message>
     <message>
-        <source>Alone, each factory misses the defects that it has never seen.</source>
-        <translation>単独では、他工場でしか出ていない不良を見分けられません。</translation>
-    </message>
-    <message>
         <source>Three models are training on this PC right now. A red cross is a wrong answer.</source>
         <translation>いま、このPC上で3つのモデルが学習しています。赤い×は誤判定です。</translation>
     </message>
@@ -8419,20 +8548,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>共同</translation>
     </message>
     <message>
-        <source>Together, each factory recognizes defects that it has never seen.</source>
-        <translation>共同で学習すると、他工場でしか出ていない不良も見分けられます。</translation>
-    </message>
-    <message>
         <source>Break it</source>
         <translation>障害</translation>
     </message>
     <message>
         <source>Next (Space)</source>
         <translation>次へ（Space）</translation>
-    </message>
-    <message>
-        <source>More training would not help. The scores count many images; the cards show five examples.</source>
-        <translation>これ以上学習しても正解率は上がりません。正解率は多数の画像で測っており、表示の5枚はその例です。</translation>
     </message>
     <message>
         <source>The result</source>
@@ -8463,75 +8584,111 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>損失ありの回線へ</translation>
     </message>
     <message>
-        <source>All are back, and catch up on what the others have learned.</source>
-        <translation>全工場がつながっています。遅れた工場も、ほかの工場が学んだ内容に追いつきます。</translation>
-    </message>
-    <message>
         <source>Live: a race with a fresh seed, which gossip may lose.</source>
         <translation>実演：乱数だけ変えて競争します。負けることもあります。</translation>
-    </message>
-    <message>
-        <source>Live: gossip won this race. Another may go the other way.</source>
-        <translation>実演：今回はゴシップの勝ちです。逆になることもあります。</translation>
-    </message>
-    <message>
-        <source>Live: gossip lost this race. Another may go the other way.</source>
-        <translation>実演：今回はゴシップの負けです。逆になることもあります。</translation>
     </message>
     <message>
         <source>Live: this race was a tie.</source>
         <translation>実演：今回は引き分けです。</translation>
     </message>
     <message>
-        <source>They start again with update gossip: each tells all others what it has just learned. There is no server.</source>
-        <translation>最初から学習します。学んだ内容をほかの全工場に伝える方式が「更新ゴシップ」です。サーバーはありません。</translation>
-    </message>
-    <message>
         <source>Gossip</source>
-        <translation>ゴシップ</translation>
+        <translation>ゴシップ方式</translation>
     </message>
     <message>
         <source>Correct answers [%]</source>
         <translation>正解率［%］</translation>
     </message>
     <message>
-        <source>No factory waits: each block below is one step. But they cannot share what the missing one knows.</source>
-        <translation>どの工場も待ちません（下のブロックが学習の1ステップ）。ただし、通信できない工場とは知識を共有できません。</translation>
-    </message>
-    <message>
         <source>Live: during a cut, Factory B works alone on both sides.</source>
         <translation>実演：切断中は、どちらの方式でもB工場は単独で学習します。</translation>
-    </message>
-    <message>
-        <source>One of them is about to lose its link.</source>
-        <translation>まもなく、1つの工場の回線が切れます。</translation>
     </message>
     <message>
         <source>Live: a typical one of the measured races.</source>
         <translation>実演：事前測定のうち、平均に近い1回を再現しています。</translation>
     </message>
     <message>
-        <source>A new start: a broken link sets them back, but they go on and catch up.</source>
-        <translation>学習をやり直し、途中で回線を切ります。一度は後退しても、追いつきます。</translation>
+        <source>The factories start again, and one of them will lose its link.</source>
+        <translation>最初から学習し直します。途中で、1つの工場の回線が切れます。</translation>
+    </message>
+    <message>
+        <source>Not all came back. The weakest running factory ends with %1 correct answers.</source>
+        <translation>復旧しないまま終わりました。稼働中で最も低い工場の正解率は%1です。</translation>
+    </message>
+    <message>
+        <source>All are back. The weakest factory ends with %1 correct answers.</source>
+        <translation>全工場が復旧しました。最も低い工場の最終的な正解率は%1です。</translation>
+    </message>
+    <message>
+        <source>All are back, and learn from each other again.</source>
+        <translation>全工場が復旧し、再び互いに学んでいます。</translation>
+    </message>
+    <message>
+        <source>Live: gossip was first in this race. Another may go the other way.</source>
+        <translation>実演：今回はゴシップ方式が先でした。逆になることもあります。</translation>
+    </message>
+    <message>
+        <source>Live: gossip was second in this race. Another may go the other way.</source>
+        <translation>実演：今回はゴシップ方式が後でした。逆になることもあります。</translation>
+    </message>
+    <message>
+        <source>Alone, the factories take %1 of the defects for good parts.</source>
+        <translation>単独では、不良の%1を良品と判定してしまいます。</translation>
+    </message>
+    <message>
+        <source>A red cross is a wrong answer: a missed defect, or a defect of the wrong kind.</source>
+        <translation>赤い×は誤判定（見逃し、または不良の種類の取り違え）です。</translation>
+    </message>
+    <message>
+        <source>Alone, each factory learns only from its own images.</source>
+        <translation>単独では、自工場の画像からしか学べません。</translation>
+    </message>
+    <message>
+        <source>Each tells the others what its model has just learned. This variant is called update gossip.</source>
+        <translation>モデルが学んだ内容だけを、ほかの工場に伝えます。ここでは「更新ゴシップ」という種類を使います。</translation>
+    </message>
+    <message>
+        <source>With gossip, they take %1 of the defects for good parts.</source>
+        <translation>ゴシップ方式では、不良の見逃しは%1です。</translation>
+    </message>
+    <message>
+        <source>With gossip, the factories learn from each other.</source>
+        <translation>ゴシップ方式では、工場どうしが互いに学びます。</translation>
+    </message>
+    <message>
+        <source>What happens when a link breaks?</source>
+        <translation>回線が切れると、どうなるでしょうか。</translation>
+    </message>
+    <message>
+        <source>The factories are still training…</source>
+        <translation>各工場はまだ学習中です…</translation>
+    </message>
+    <message>
+        <source>No factory waits, but while they are apart, they can forget each other’s defects.</source>
+        <translation>どの工場も待たずに学習を続けますが、離れている間は他工場の不良の見分け方を忘れることがあります。</translation>
     </message>
 </context>
 <context>
     <name>gossip::ui::DemoResultView</name>
     <message>
-        <source>Save as a handout…</source>
-        <translation>配布資料を保存…</translation>
-    </message>
-    <message>
         <source>Try your own images</source>
         <translation>自社の画像で試す</translation>
     </message>
     <message>
-        <source>Invite other PCs</source>
-        <translation>ほかのPCを招待</translation>
-    </message>
-    <message>
         <source>Handout (*.pdf)</source>
         <translation>配布資料 (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Save the handout…</source>
+        <translation>配布資料を保存…</translation>
+    </message>
+    <message>
+        <source>Race it against other methods</source>
+        <translation>ほかの方式と競争させる</translation>
+    </message>
+    <message>
+        <source>Back to the result</source>
+        <translation>結果に戻る</translation>
     </message>
 </context>
 <context>
@@ -8655,7 +8812,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Run stopped</source>
-        <translation>実行を終了しました</translation>
+        <translation>実行を中止しました</translation>
     </message>
     <message>
         <source>Run stalled: no worker can proceed</source>
@@ -9203,10 +9360,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>各PCのモデルをテストデータで評価した結果です。帯は最も低いPCから最も高いPCまでの範囲です。</translation>
     </message>
     <message>
-        <source>The mean cross-entropy of the workers’ models. Lower is better.</source>
-        <translation>各PCのモデルの交差エントロピーの平均です。小さいほど良い値です。</translation>
-    </message>
-    <message>
         <source>Accuracy</source>
         <translation>正解率</translation>
     </message>
@@ -9220,7 +9373,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>mean of the workers · lowest %1</source>
-        <translation>全PCの平均（最低%1）</translation>
+        <translation>平均（最低%1）</translation>
     </message>
     <message>
         <source>The consensus distance: how far the workers’ parameters are from their mean. Gossip pulls them together.</source>
@@ -9246,6 +9399,22 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>All workers hold the same model.</source>
         <translation>すべてのPCが同じモデルを持っています。</translation>
     </message>
+    <message>
+        <source>(rival: 0)</source>
+        <translation>（競争相手：0）</translation>
+    </message>
+    <message>
+        <source>The mean cross-entropy of the workers’ models. Lower is better. Label smoothing, if it is on, softens the labels in training only, and so keeps the training loss above the test loss.</source>
+        <translation>各モデルの交差エントロピーの平均です。小さいほど良い値です。ラベル平滑化は学習時にだけ正解ラベルをぼかすため、有効な場合は学習損失がテスト損失より大きくなります。</translation>
+    </message>
+    <message>
+        <source>Messages sent</source>
+        <translation>送信したメッセージ</translation>
+    </message>
+    <message>
+        <source>this PC only</source>
+        <translation>このPCのみ</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::LabControls</name>
@@ -9263,7 +9432,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Workers</source>
-        <translation>ワーカー</translation>
+        <translation>台数</translation>
     </message>
     <message>
         <source>Real time</source>
@@ -9331,7 +9500,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Stop the run to change this.</source>
-        <translation>変更するには、実行を停止してください。</translation>
+        <translation>変更するには、実行を中止してください。</translation>
     </message>
     <message>
         <source>None</source>
@@ -9342,10 +9511,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>競争相手</translation>
     </message>
     <message>
-        <source>In real time, the workers run side by side on this PC. Simulated time gives the same result every time, and runs as fast as possible except in a race or the playground.</source>
-        <translation>実時間では、このPCの中で各ワーカーが同時に動きます。シミュレーションは毎回同じ結果になり、競争とプレイグラウンド以外では最高速で実行します。</translation>
-    </message>
-    <message>
         <source>Packet loss</source>
         <translation>パケット損失</translation>
     </message>
@@ -9354,8 +9519,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>メッセージの破棄</translation>
     </message>
     <message>
-        <source>Runs a second protocol with the same data, sliders and faults. A race uses the simulated clock, so that neither can take the processor from the other. On real PCs, the two run in turn.</source>
-        <translation>同じデータ、スライダー、障害で、別のプロトコルを同時に実行します。CPUの取り合いが結果に影響しないよう、シミュレーション時間を使います。実際のPCでは、2つを順番に実行します。</translation>
+        <source>Runs a second protocol with the same data, sliders and faults. On real PCs, the two run in turn.</source>
+        <translation>同じデータ、スライダー、障害で、別のプロトコルも実行します。実際のPCでは、2つを順番に実行します。</translation>
+    </message>
+    <message>
+        <source>In real time, the workers run side by side on this PC. Simulated time gives the same result every time. A race in real time needs a step time.</source>
+        <translation>実時間では、このPCの中で同時に学習します。シミュレーションは毎回同じ結果になります。実時間の競争には、ステップ時間の設定が必要です。</translation>
     </message>
 </context>
 <context>
@@ -9533,8 +9702,20 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ルールが変更されたため、解説が当てはまらない場合があります。ステップの番号を押すと元に戻ります。</translation>
     </message>
     <message>
-        <source>Last run: %1 (target: %2). Messages: %3. Pairs of sender and receiver: %4 (fewest messages: %5, most: %6).</source>
-        <translation>前回の結果は%1（目標%2）、メッセージは%3通です。送信元と宛先は%4組で、1組あたり最少%5通、最多%6通です。</translation>
+        <source>Checking your rule…</source>
+        <translation>ルールを採点しています…</translation>
+    </message>
+    <message>
+        <source>Passed.</source>
+        <translation>合格です。</translation>
+    </message>
+    <message>
+        <source>Not passed yet.</source>
+        <translation>まだ合格ではありません。</translation>
+    </message>
+    <message>
+        <source>Start the changed rule to check it.</source>
+        <translation>変更したルールを採点するには、実行してください。</translation>
     </message>
 </context>
 <context>
@@ -9556,10 +9737,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ワークシート</translation>
     </message>
     <message>
-        <source>Answer key</source>
-        <translation>解答と解説</translation>
-    </message>
-    <message>
         <source>Start lesson</source>
         <translation>教材を開始</translation>
     </message>
@@ -9572,24 +9749,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>自作の教材をこの一覧に表示するには、そのフォルダーを%1に置いてください。</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>中断</translation>
-    </message>
-    <message>
         <source>Open a lesson folder</source>
         <translation>教材のフォルダーを開く</translation>
     </message>
     <message>
-        <source>Preparing the PDF… %1</source>
-        <translation>PDFを作成しています… %1</translation>
-    </message>
-    <message>
         <source>Saved to %1</source>
         <translation>%1に保存しました</translation>
-    </message>
-    <message>
-        <source>In the queue: %1</source>
-        <translation>順番待ち：%1</translation>
     </message>
 </context>
 <context>
@@ -9630,7 +9795,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Each worker’s own model, on the same test images.</source>
-        <translation>同じテスト画像を、各PCのモデルで判定した結果です。</translation>
+        <translation>同じテスト画像を、それぞれのモデルで判定した結果です。</translation>
     </message>
     <message>
         <source>Dots are messages. Click a worker for its numbers.</source>
@@ -9829,7 +9994,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>The round trip was measured on the slowest link between the connected PCs. Add the loss that ping prints there, and the bandwidth; these values serve all links.</source>
-        <translation>往復時間は、接続中のPC間で最も遅い回線の実測値です。その回線でpingが表示する損失率と、帯域幅を入力してください。これらの値をすべての回線に使います。</translation>
+        <translation>往復時間は、接続中のPC間で最も遅い回線の実測値です。その回線でpingが表示するパケット損失と、帯域幅を入力してください。これらの値をすべての回線に使います。</translation>
     </message>
 </context>
 <context>
@@ -9929,12 +10094,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>%1と%2は直接通信できません。</translation>
     </message>
     <message>
-        <source>%1 has dropped out. The scores and the traffic are now this PC’s own.</source>
-        <translation>%1が離脱しました。正解率と通信量は、このPCだけの値です。</translation>
+        <source>%1 does not answer, so the scores and the traffic are this PC’s own. Check the cable here and there.</source>
+        <translation>%1が応答しないため、成績と通信量はこのPCだけの値です。双方のケーブルを確認してください。</translation>
     </message>
     <message>
-        <source>%1 has dropped out. This PC has kept its result.</source>
-        <translation>%1が離脱しました。このPCの結果は保存されています。</translation>
+        <source>%1 does not answer. This PC has kept its result.</source>
+        <translation>%1が応答しません。このPCの結果は保存されています。</translation>
     </message>
 </context>
 <context>
@@ -10323,6 +10488,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>of the time waiting</source>
         <translation>待ち時間の割合</translation>
     </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ方式</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RecentFiles</name>
@@ -10686,7 +10855,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     <name>gossip::ui::RuleTabs</name>
     <message>
         <source>Workers</source>
-        <translation>ワーカー</translation>
+        <translation>ネットワーク図</translation>
     </message>
     <message>
         <source>Rule</source>
@@ -10757,7 +10926,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Stop</source>
-        <translation>終了</translation>
+        <translation>中止</translation>
     </message>
     <message>
         <source>Synthetic images</source>
@@ -10812,10 +10981,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>選択した実行を、スライダー操作と障害も同じ時刻で再現します</translation>
     </message>
     <message>
-        <source>Both protocols run in simulated time, with the same data and faults.</source>
-        <translation>同じデータと障害で、両方をシミュレーション時間で実行しています。</translation>
-    </message>
-    <message>
         <source>One exchange</source>
         <translation>1回交換</translation>
     </message>
@@ -10830,6 +10995,38 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>%1 runs next on these PCs.</source>
         <translation>次に、同じPCで%1を実行します。</translation>
+    </message>
+    <message>
+        <source>Both protocols have the same data and faults.</source>
+        <translation>どちらの方式も、データと障害は同じです。</translation>
+    </message>
+    <message>
+        <source>This PC could not keep the pace. For a fair race, use the simulated clock.</source>
+        <translation>このPCの処理が追いつきませんでした。公平に比べるには、シミュレーションを使ってください。</translation>
+    </message>
+    <message>
+        <source>Was it luck?</source>
+        <translation>偶然ではないか</translation>
+    </message>
+    <message>
+        <source>Repeat it with other seeds, on the simulated clock</source>
+        <translation>シードを変えて、シミュレーションで繰り返します</translation>
+    </message>
+    <message>
+        <source>Speed ×%1</source>
+        <translation>%1倍速</translation>
+    </message>
+    <message>
+        <source>Full speed</source>
+        <translation>最高速</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>How fast simulated time passes. It does not change the result.</source>
+        <translation>シミュレーション時間の進む速さです。結果は変わりません。</translation>
     </message>
 </context>
 <context>
@@ -10875,7 +11072,7 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>グラフのSVG画像 (*.svg)</translation>
     </message>
     <message>
-        <source>Model from before the loss</source>
+        <source>Model from before the failure</source>
         <translation>離脱直前のモデル</translation>
     </message>
     <message>
@@ -10924,6 +11121,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Idle time</source>
         <translation>待ち時間の割合</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>不明</translation>
     </message>
 </context>
 <context>
@@ -11381,6 +11582,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>target %1</source>
         <translation>目標%1</translation>
+    </message>
+    <message>
+        <source>%1 at %2 s</source>
+        <translation>%2秒時点で%1</translation>
     </message>
 </context>
 <context>

@@ -108,11 +108,11 @@ DemoSession& openDemo(MainWindow& window)
     return demo;
 }
 
-void captureRace(MainWindow& window)
+void captureDemoEnding(MainWindow& window)
 {
     DemoSession& demo = openDemo(window);
-    demo.goTo(DemoSession::Scene::race);
-    waitForRunTime(demo.shownLab(), 14.0);
+    demo.goTo(DemoSession::Scene::result);
+    waitUntil([&] { return demo.ending().has_value(); });
     capture(window, QStringLiteral("demo"));
 }
 
@@ -131,7 +131,7 @@ std::vector<QPixmap> recordAnimation(MainWindow& window)
     };
     DemoSession& demo = openDemo(window);
     demo.goTo(DemoSession::Scene::alone);
-    waitUntil([&] { return demo.errors(gossip::DemoRun::alone).has_value(); });
+    waitUntil([&] { return demo.outcome(gossip::DemoRun::alone).has_value(); });
     demo.goTo(DemoSession::Scene::together);
     record(24, 600);
     user::click(window, DemoPage::tr("Leave"));
@@ -144,7 +144,7 @@ std::vector<QPixmap> recordAnimation(MainWindow& window)
     const auto recordRun = [&] {
         user::click(window, RunBar::tr("Start"));
         waitForRunTime(lab, 0.1);
-        record(24, 1200);
+        record(24, 600);
         lab.control().stop();
         waitUntil([&] { return !lab.control().isActive(); });
     };
@@ -262,6 +262,6 @@ int main(int argc, char** argv)
     captureLab(window);
     captureComparison(window);
     captureLesson(window);
-    captureRace(window);
+    captureDemoEnding(window);
     return 0;
 }

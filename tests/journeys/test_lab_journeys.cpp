@@ -166,7 +166,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     click(window(), "Start");
     waitForStart();
     interfere(random);
-    endSlowMotion(lab());
+    lab().control().setPace(0.0);
     waitForEnd();
     const std::vector<LabRunPtr> race = lab().history().shownRuns();
     const std::array curves{curvesIn(race[0]->folder), curvesIn(race[1]->folder)};
@@ -179,7 +179,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     click(window(), "Lab");
     click(window(), "Replay");
     waitForStart();
-    endSlowMotion(lab());
+    lab().control().setPace(0.0);
     waitForEnd();
     for (std::size_t side = 0; side < race.size(); ++side) {
         QVERIFY(lab().history().shownRuns()[side]->isReplay);
@@ -284,7 +284,7 @@ void TestLabJourneys::aMistypedNumberKeepsTheSheetOpen()
         type("Learning rate", mistake);
         click(*sheet, "Close");
         QVERIFY(sheet->isVisible() && user::visibleText(*sheet).contains("you entered " + mistake));
-        QCOMPARE(lab().settings().scenario().training.learningRate, 0.1);
+        QCOMPARE(lab().settings().scenario().training.learningRate, 0.4);
     }
     type("Learning rate", "0.005");
     type("Latency", "1,500");

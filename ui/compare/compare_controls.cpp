@@ -101,6 +101,13 @@ void CompareControls::showEvent(QShowEvent*)
     refresh();  // The run in progress may have received further faults.
 }
 
+void CompareControls::setQuestion(CompareForm::Question question)
+{
+    m_form.question = question;
+    m_questions.at(question)->setChecked(true);
+    refresh();
+}
+
 QWidget* CompareControls::makeQuestions()
 {
     using Question = CompareForm::Question;
@@ -110,10 +117,8 @@ QWidget* CompareControls::makeQuestions()
           std::pair(Question::whatIf, tr("What if … changes?"))}) {
         auto* button = new QRadioButton(text);
         button->setChecked(question == m_form.question);
-        connect(button, &QRadioButton::clicked, this, [this, chosen = question] {
-            m_form.question = chosen;
-            refresh();
-        });
+        connect(button, &QRadioButton::clicked, this, [this, chosen = question] { setQuestion(chosen); });
+        m_questions[question] = button;
         parts << button;
     }
     return makeFormGroup(QBoxLayout::TopToBottom, parts);

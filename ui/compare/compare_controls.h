@@ -5,10 +5,13 @@
 
 #include <QFrame>
 
+#include <map>
+
 class QComboBox;
 class QLabel;
 class QLineEdit;
 class QMenu;
+class QRadioButton;
 class QBoxLayout;
 
 namespace gossip::ui {
@@ -21,6 +24,8 @@ class CompareControls : public QFrame {
 public:
     /// \p form and \p lab must outlive the controls.
     CompareControls(CompareForm& form, LabSession& lab, QWidget* parent = nullptr);
+
+    void setQuestion(CompareForm::Question question);
 
 Q_SIGNALS:
     void edited();
@@ -49,6 +54,7 @@ private:
     QLabel* m_origin;
     QWidget* m_networkLink;
     QLabel* m_race;
+    std::map<CompareForm::Question, QRadioButton*> m_questions;
     QWidget* m_protocols = nullptr;
     QBoxLayout* m_checkBoxes = nullptr;  ///< Has one for each of CompareForm::protocols.
     QWidget* m_setting = nullptr;

@@ -120,6 +120,16 @@ QLayout* ComparePage::makeBar()
     return bar;
 }
 
+void ComparePage::repeatLabRun()
+{
+    if (m_session.isActive()) {
+        Q_EMIT m_session.failed(tr("Another comparison is running. Wait for it or stop it, and then ask again."));
+        return;
+    }
+    m_controls->setQuestion(CompareForm::Question::luck);
+    start();
+}
+
 void ComparePage::start()
 {
     const LabSession::Setup setup = m_lab.shownSetup();

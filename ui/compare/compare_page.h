@@ -31,6 +31,8 @@ public:
 
     /// Asks for a file and saves the result there; see CompareSession::exportTo().
     void exportResult();
+    /// Asks "Was it luck?" of the Lab's run. It fails while another comparison is under way.
+    void repeatLabRun();
 
 Q_SIGNALS:
     /// Asks that the Lab begin \p experiment, because the one that it has cannot show the selected setting.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/lab_controls.h"
 
+#include "engine/compare/race.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/scenario/fields.h"
@@ -120,8 +121,7 @@ void LabControls::addChoices()
     m_rival->addItem(tr("None"), QString());
     fillProtocols(m_rival);
     m_rival->setToolTip(
-        tr("Runs a second protocol with the same data, sliders and faults. A race uses the simulated "
-           "clock, so that neither can take the processor from the other. On real PCs, the two run in turn."));
+        tr("Runs a second protocol with the same data, sliders and faults. On real PCs, the two run in turn."));
     connect(m_rival, &QComboBox::activated, this,
             [this] { m_lab.settings().setRivalProtocol(m_rival->currentData().toString().toStdString()); });
     addRow(LabControl::rival, tr("Race against"), m_rival, Qt::Vertical);
@@ -136,7 +136,7 @@ void LabControls::addChoices()
     m_clock->setPlaceholderText(tr("Several PCs"));
     m_clock->setToolTip(
         tr("In real time, the workers run side by side on this PC. Simulated time gives the same result "
-           "every time, and runs as fast as possible except in a race or the playground."));
+           "every time. A race in real time needs a step time."));
     connect(m_clock, &QComboBox::activated, this,
             [this] { set("clock", jsonString(m_clock->currentData().toString())); });
     addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Vertical);
@@ -358,7 +358,7 @@ void LabControls::refreshChoices()
     select(m_protocol, next.protocol.id);
     if (isRace()) {
         select(m_rival, m_lab.settings().rivalProtocol());
-        select(m_clock, clockName(Clock::simulated));
+        select(m_clock, clockName(raceClock(next)));
     } else {
         m_rival->setCurrentIndex(0);
         select(m_clock, clockName(next.clock));
@@ -410,7 +410,7 @@ void LabControls::disableFixedSettings()
         box->setEnabled(!isRunning);
     }
     m_workers->setEnabled(!isRunning);
-    m_clock->setEnabled(!isRunning && !isRace());
+    m_clock->setEnabled(!isRunning);
     if (isRunning) {
         m_sliders.at(kTauSliderKey)->setEnabled(false);
     }

@@ -86,6 +86,11 @@ void LabPage::connectSignals(RuleTabs* tabs)
     connect(m_charts, &LabCharts::timePicked, this, &LabPage::showMoment);
     connect(m_controls, &LabControls::allSettingsRequested, this,
             [this] { openAndDeleteOnClose(new SettingsSheet(m_lab, this)); });
+    connect(m_runBar, &RunBar::repeatsRequested, this, [this] {
+        // Selecting the run again makes it the one to repeat, even if a slider has moved since.
+        m_lab.history().select(m_lab.history().selected());
+        Q_EMIT repeatsRequested();
+    });
     connect(m_controls, &LabControls::failed, this, &LabPage::failed);
     connect(&m_lab, &LabSession::settingsChanged, this, &LabPage::scheduleRefresh);
     connect(tabs, &RuleTabs::restartRequested, this, [this] {
@@ -141,6 +146,7 @@ void LabPage::setLessonView(const std::optional<LessonView>& view)
     const bool isAboutWaiting = lesson.observed == lessons::kStepsDone;
     m_map->allowTimeline(!isLesson || isAboutWaiting);
     m_charts->setObservedMetric(lesson.observed);
+    m_charts->setMessageBudget(lesson.messageBudget);
     m_runBar->setStartBlocker(lesson.startBlocker);
     refresh();
 }
@@ -177,7 +183,7 @@ QString LabPage::advice() const
     if (m_lab.pcs().place() == LabPlace::following) {
         return scenarioDescription(m_lab.shownScenario());
     }
-    if (m_lab.rules().isUsed() && !m_lab.control().isActive()) {
+    if (m_lab.rules().isUsed() && !m_lab.control().isActive() && !m_lab.lesson().isActive()) {
         return tr("Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.");
     }
     return m_controls->advice();

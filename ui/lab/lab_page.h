@@ -40,8 +40,9 @@ public:
     struct LessonView {
         std::set<LabControl> controls;  ///< The others are hidden. If it is empty, so is the left column.
         bool areLinksEditable = false;
-        std::string observed;  ///< See LessonStep::charted.
-        QString startBlocker;  ///< If not empty, the reason why no run can be started yet.
+        std::string observed;                        ///< See LessonStep::charted.
+        std::optional<std::uint64_t> messageBudget;  ///< If set, it is charted instead of `observed`.
+        QString startBlocker;                        ///< If not empty, the reason why no run can be started yet.
     };
     /// Narrows the page to what a lesson needs and hides the list of runs, or shows everything again.
     void setLessonView(const std::optional<LessonView>& view);
@@ -51,6 +52,7 @@ public:
     void addBelowCharts(QWidget* widget);
 
 Q_SIGNALS:
+    void repeatsRequested();  ///< See RunBar::repeatsRequested().
     void failed(const QString& message);
     void exported(const QString& path, const QStringList& warnings);
 

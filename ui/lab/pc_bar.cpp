@@ -82,9 +82,11 @@ QString PcBar::remark() const
     const bool hasLostLeader = !status.isConnected || (!status.isLeader && joined && joined->hasLostLeader);
     if (hasLostLeader) {
         if (m_lab.control().isActive()) {
-            return tr("%1 has dropped out. The scores and the traffic are now this PC’s own.").arg(leader);
+            return tr("%1 does not answer, so the scores and the traffic are this PC’s own. Check the cable here and "
+                      "there.")
+                .arg(leader);
         }
-        return tr("%1 has dropped out. This PC has kept its result.").arg(leader);
+        return tr("%1 does not answer. This PC has kept its result.").arg(leader);
     }
     QStringList sentences;
     if (!m_lab.shownScenario().nodes.hosts.empty()) {

@@ -2,6 +2,7 @@
 #include "ui/lab/run_bar.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/compare/race.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/time_left.h"
 #include "ui/common/display_text.h"
@@ -13,10 +14,13 @@
 #include "ui/lab/session/run_texts.h"
 
 #include <QAbstractSpinBox>
+#include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
+
+#include <algorithm>
 
 namespace gossip::ui {
 
@@ -39,17 +43,20 @@ QString startButtonText(RunPhase phase)
 /// \param remark  Is used while neither run has anything to report.
 QString raceBarSentence(const LabRun& first, const LabRun& second, const QString& remark)
 {
-    QString text = (RunTexts::standing(first) + u' ' + RunTexts::standing(second)).trimmed();
-    if (text.isEmpty()) {
-        text = remark;
+    QStringList sentences = {RunTexts::result(first), RunTexts::result(second)};
+    sentences.removeAll(QString());
+    if (sentences.isEmpty()) {
+        sentences << (remark.isEmpty() ? RunBar::tr("Both protocols have the same data and faults.") : remark);
     }
-    if (text.isEmpty()) {
-        text = RunBar::tr("Both protocols run in simulated time, with the same data and faults.");
+    if (first.hasFallenBehind() || second.hasFallenBehind()) {
+        sentences << RunBar::tr("This PC could not keep the pace. For a fair race, use the simulated clock.");
     }
-    for (const LocalizedText& note : first.raceNotes) {
-        text += u' ' + engineText(note);
+    if (!first.summary) {  // The answer at the end needs their room.
+        for (const LocalizedText& note : first.raceNotes) {
+            sentences << engineText(note);
+        }
     }
-    return text;
+    return sentences.join(u' ');
 }
 
 bool metSameFaults(const LabRun& first, const LabRun& second)
@@ -86,11 +93,16 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
       m_replay(new QPushButton(tr("Replay"))),
       m_exchange(new QPushButton(tr("One exchange"))),
       m_sentence(new QLabel),
+      m_luck(new QPushButton(tr("Was it luck?"))),
+      m_speed(new QComboBox),
       m_synthetic(new QLabel(tr("Synthetic images"))),
       m_time(new QLabel)
 {
     setRole(m_start, "primary");
     setRole(m_synthetic, "badge");
+    setRole(m_luck, "link");
+    fillSpeeds();
+    m_luck->setToolTip(tr("Repeat it with other seeds, on the simulated clock"));
     m_start->setToolTip(tr("Start, pause or resume (F5)"));
     m_stop->setToolTip(tr("Stop the run and keep its results (Shift+F5)"));
     m_replay->setToolTip(tr("Run the selected run again, with the slider changes and faults at the same times"));
@@ -107,9 +119,12 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->addWidget(m_exchange);
     row->addSpacing(10);
     row->addWidget(m_sentence, 1);
+    row->addWidget(m_luck);
+    row->addWidget(m_speed);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
     row->addWidget(m_time);
     connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
+    connect(m_luck, &QPushButton::clicked, this, &RunBar::repeatsRequested);
     connect(m_exchange, &QPushButton::clicked, &lab, &LabSession::nextExchange);
     connect(&lab.control(), &RunSession::phaseChanged, this, [this] { m_loadedShare = 0.0; });
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
@@ -120,6 +135,41 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
         m_loadedShare = share;
         m_sentence->setText(sentence({}));
     });
+}
+
+void RunBar::fillSpeeds()
+{
+    for (const double pace : {0.25, 1.0, 4.0, 16.0}) {
+        m_speed->addItem(tr("Speed ×%1").arg(numberText(pace)), pace);
+    }
+    m_speed->addItem(tr("Full speed"), 0.0);
+    m_speed->setAccessibleName(tr("Speed"));
+    m_speed->setToolTip(tr("How fast simulated time passes. It does not change the result."));
+    connect(m_speed, &QComboBox::activated, this,
+            [this] { m_lab.control().setPace(m_speed->currentData().toDouble()); });
+}
+
+/// Shows the speed of the run in progress, or else that of the next one.
+void RunBar::refreshSpeed()
+{
+    const LabRunPtr run = m_lab.runInProgress();
+    const Scenario& scenario = run ? run->scenario : m_lab.settings().scenario();
+    const bool isRace = run ? !run->opponent.expired() : !m_lab.settings().rivalProtocol().empty();
+    const Clock clock = isRace ? raceClock(scenario) : scenario.clock;
+    m_speed->setVisible(clock == Clock::simulated && m_lab.pcs().place() == LabPlace::thisPc);
+    m_speed->setCurrentIndex(m_speed->findData(m_lab.control().paceFor(scenario, isRace)));
+}
+
+/// There is always room for two lines, so that the charts rarely move.
+void RunBar::fitHeightToSentence()
+{
+    layout()->activate();
+    setFixedHeight(std::clamp(m_sentence->heightForWidth(m_sentence->width()), Px(40).rounded(), Px(80).rounded()));
+}
+
+void RunBar::resizeEvent(QResizeEvent*)
+{
+    fitHeightToSentence();
 }
 
 void RunBar::startOrPause()
@@ -133,13 +183,14 @@ void RunBar::startOrPause()
 
 void RunBar::refresh(const QString& advice)
 {
-    setFixedHeight(Px(40).rounded());  // The sentence may take two lines.
     refreshButtons();
+    refreshSpeed();
     m_sentence->setText(sentence(advice));
     const Scenario& scenario = m_lab.shownScenario();
     const bool hasSyntheticImages = datasets::isSynthetic(scenario.dataset) && !scenario.dataset.isPoints();
     m_synthetic->setVisible(scenario.workload == Workload::training && hasSyntheticImages);
     m_time->setText(timeHtml());
+    fitHeightToSentence();
 }
 
 void RunBar::refreshButtons()
@@ -157,13 +208,16 @@ void RunBar::refreshButtons()
     m_start->setEnabled(canControl && (m_lab.control().isInProgress() || m_startBlocker.isEmpty()));
     m_stop->setEnabled(canControl && (m_lab.control().isInProgress() || phase == RunPhase::loading));
     m_start->setVisible(canControl);
-    m_stop->setVisible(canControl);
     m_exchange->setFixedHeight(m_stop->height());
     m_exchange->setEnabled(m_start->isEnabled());
     m_exchange->setVisible(m_lab.lesson().isActive() &&
                            findProtocol(m_lab.settings().scenario().protocol.id)->family == ProtocolFamily::gossip);
     m_replay->setFixedHeight(m_stop->height());
-    m_replay->setVisible(m_lab.canReplay() && !m_lab.lesson().isActive());
+    const bool showsResult = m_lab.canReplay() && !m_lab.lesson().isActive();
+    m_replay->setVisible(showsResult);
+    m_stop->setVisible(canControl && !showsResult);  // The answer needs the room.
+    m_time->setVisible(!showsResult);
+    m_luck->setVisible(showsResult);
 }
 
 QString RunBar::sentence(const QString& advice) const

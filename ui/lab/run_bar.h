@@ -3,6 +3,7 @@
 
 #include <QWidget>
 
+class QComboBox;
 class QLabel;
 class QPushButton;
 
@@ -22,7 +23,16 @@ public:
     void setStartBlocker(const QString& reason) { m_startBlocker = reason; }
     [[nodiscard]] bool isStartBlocked() const { return !m_startBlocker.isEmpty(); }
 
+Q_SIGNALS:
+    void repeatsRequested();  ///< The user asks whether the result was luck.
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void fillSpeeds();
+    void refreshSpeed();
+    void fitHeightToSentence();
     void startOrPause();
     void refreshButtons();
     [[nodiscard]] QString sentence(const QString& advice) const;
@@ -36,6 +46,8 @@ private:
     QPushButton* m_replay;
     QPushButton* m_exchange;
     QLabel* m_sentence;
+    QPushButton* m_luck;
+    QComboBox* m_speed;
     QLabel* m_synthetic;
     QLabel* m_time;
 };

@@ -18,6 +18,12 @@ namespace {
 
 constexpr Px kRunRowHeight(21);
 
+bool hasVisiblyWaited(const LabRunPtr& run)
+{
+    constexpr double kRoundsToOnePercent = 0.005;
+    return run->shareWaited() >= kRoundsToOnePercent;
+}
+
 QString qualityTitle(const Scenario& scenario)
 {
     switch (qualityOf(scenario.workload)) {
@@ -47,6 +53,9 @@ QStringList costCells(const LabRun& run, bool hasTarget)
     if (!hasTarget) {
         const MetricsRow last = run.latest().measured ? run.latest().measured->metrics : MetricsRow();
         return {secondsText(last.timeS, run.scenario.recordingEveryS), byteCountText(last.bytesSent)};
+    }
+    if (run.hasMissedLeader() && !run.toTarget()) {
+        return {RunList::tr("unknown"), RunList::tr("unknown")};
     }
     if (run.targetOutcome() != TargetOutcome::reached) {
         const QString instead = engineText(targetOutcomeText(run.targetOutcome()));
@@ -98,6 +107,7 @@ void RunList::refresh()
     QStringList titles = {tr("Run"), qualityTitle(shown)};
     titles << costTitles(shown, hasTarget) << tr("Idle time");
     setHorizontalHeaderLabels(titles);
+    setColumnHidden(columnCount() - 1, std::ranges::none_of(m_lab.history().runs(), hasVisiblyWaited));
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
     setRowCount(int(m_lab.history().runs().size()));
     // There is always room for two rows, so that the layout does not move when the first race starts.
@@ -109,7 +119,7 @@ void RunList::refresh()
     for (int row = 0; row < rowCount(); ++row) {
         const LabRunPtr run = runInRow(row);
         const QString quality = isTraining ? percentText(run->quality()) : numberText(run->quality());
-        QStringList cells = {RunTexts::name(*run), quality};
+        QStringList cells = {RunTexts::numbered(*run, RunTexts::name(*run)), quality};
         cells << costCells(*run, hasTarget) << percentText(run->shareWaited(), 0);
         showRow(row, run, cells);
     }

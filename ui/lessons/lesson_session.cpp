@@ -45,6 +45,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
         }
         if (isActive() && !m_isLoadingStep) {
             storeWork();
+            Q_EMIT changed();
         }
     });
 }
@@ -55,6 +56,7 @@ void LessonSession::begin(const Lesson& lesson)
         m_labBefore = m_lab.snapshot();
     }
     const QScopedValueRollback loading(m_isLoadingStep, true);
+    m_grading.requestStop();
     m_lesson = lesson;
     m_stepIndex = 0;
     m_progress.assign(lesson.steps.size(), StepProgress());
@@ -127,14 +129,32 @@ void LessonSession::recordResult(const LabRunPtr& run)
     current.wasStopped = run->summary->outcome != RunState::finished || !run->firstMetrics();
     if (!current.wasStopped) {
         current.metrics = lessonMetrics(run->scenario, *run->firstMetrics(), *run->summary);
-        current.exchanges = run->summary->exchanges;
         current.hasAddedFaults = run->wasChangedByHand();
         current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;
         if (const LabRunPtr rival = run->opponent.lock()) {
             recordRival(*rival);
         }
+        if (canBeGraded(step())) {
+            gradeInBackground(*run);
+        }
     }
     Q_EMIT changed();
+}
+
+/// The rule runs again as it will for the lecturer, so nothing else that the student did to \p run counts.
+void LessonSession::gradeInBackground(const LabRun& run)
+{
+    m_progress[m_stepIndex].grade.reset();
+    m_progress[m_stepIndex].gradedRule = run.scenario.protocol.script;
+    m_grading.startCancelable([this, index = m_stepIndex, exercise = step(), rule = run.scenario.protocol.script,
+                               data = run.dataset](const std::stop_token& stop) {
+        return [this, index, stop, grade = gradeRule(exercise, rule, data, stop)] {
+            if (!stop.stop_requested()) {
+                m_progress[index].grade = grade;
+                Q_EMIT changed();
+            }
+        };
+    });
 }
 
 /// The explanation must quote the rival that the student has just seen, even if the rival's own step was skipped.

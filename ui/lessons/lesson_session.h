@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/lessons/grading.h"
 #include "engine/lessons/lesson.h"
+#include "ui/common/background_job.h"
 #include "ui/lab/session/lab_session.h"
 
 #include <QObject>
@@ -16,10 +18,11 @@ namespace gossip::ui {
 struct StepProgress {
     std::optional<int> guess;              ///< The index of an answer or, if the step has no answers, a percentage.
     std::optional<LessonMetrics> metrics;  ///< Of the last run that reached its end.
-    std::vector<ExchangeRow> exchanges;    ///< The messages between each pair of workers in that run.
-    bool hasAddedFaults = false;           ///< True if the student injected faults into that run.
-    bool hasEditedRule = false;            ///< True if that run had another rule than the step.
-    bool wasStopped = false;               ///< True if the last run ended early, and so gave no metrics.
+    std::optional<Grade> grade;  ///< Of that run's rule, in an exercise. It follows a moment after the metrics.
+    std::string gradedRule;
+    bool hasAddedFaults = false;  ///< True if the student injected faults into that run.
+    bool hasEditedRule = false;   ///< True if that run had another rule than the step.
+    bool wasStopped = false;      ///< True if the last run ended early, and so gave no metrics.
 };
 
 /// The lesson that runs in the Lab: its current step, and the student's guesses and results. It outlives the widgets
@@ -50,6 +53,7 @@ public:
     /// Returns the step's explanation with the measured values, in the current language. It is empty until a run has
     /// reached its end, and for an open question.
     [[nodiscard]] QString explanation() const;
+    [[nodiscard]] const std::string& rule() const { return m_lab.settings().scenario().protocol.script; }
     [[nodiscard]] bool isRunning() const;
     /// Returns false during a run, and once the answer to the question is known.
     [[nodiscard]] bool canGuess() const;
@@ -64,6 +68,7 @@ Q_SIGNALS:
 private:
     [[nodiscard]] std::optional<double> measuredIn(std::size_t index) const;
     void recordResult(const LabRunPtr& run);
+    void gradeInBackground(const LabRun& run);
     void recordRival(const LabRun& rival);
     void forgetLesson();
     void storeWork() const;
@@ -74,6 +79,7 @@ private:
     bool m_isLoadingStep = false;  ///< Keeps the step's own settings from overwriting the student's stored work.
     std::vector<StepProgress> m_progress;  ///< Has one element per step.
     LabSession::Snapshot m_labBefore;      ///< What the Lab returns to when the lesson ends.
+    BackgroundJob m_grading;
 };
 
 }  // namespace gossip::ui

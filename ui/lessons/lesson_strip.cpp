@@ -80,7 +80,6 @@ LessonStrip::LessonStrip(LessonSession& session, LabPage& lab)
 {
     setRole(this, "offer");
     setRole(m_heading, "muted");
-    setRole(m_verdict, "title");
     for (QLabel* label : {m_heading, m_description, m_text, m_verdict}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
@@ -200,6 +199,9 @@ void LessonStrip::refreshTexts()
     const QString question = textInCurrentLanguage(m_session.step().question);
     m_text->setText(withLocalUnits(explanation.isEmpty() ? question : explanation));
     m_verdict->setText(m_session.isRunning() ? QString() : withLocalUnits(verdict()));
+    const std::optional<Grade>& grade = m_session.progress().grade;
+    setRole(m_verdict, grade && !grade->hasPassed() ? "error" : "title");
+    m_verdict->setFont(uiFont(grade ? 16 : 13, true));
 }
 
 void LessonStrip::refreshFormula()
@@ -207,7 +209,8 @@ void LessonStrip::refreshFormula()
     const QString own = textInCurrentLanguage(m_session.step().formula);
     m_formula->setAccessibleDescription(own.isEmpty() ? textInCurrentLanguage(m_session.lesson().formula) : own);
     m_formula->setFixedHeight(kFormulaHeight.rounded());
-    m_formula->setVisible(!m_formula->accessibleDescription().isEmpty());
+    const bool hasOwnRule = m_session.rule() != m_session.step().scenario().protocol.script;
+    m_formula->setVisible(!hasOwnRule && !m_formula->accessibleDescription().isEmpty());
     m_formula->update();
 }
 
@@ -252,9 +255,8 @@ void LessonStrip::refreshButtons()
     }
     m_steps->button(int(m_session.stepIndex()))->setChecked(true);
     // An exercise may be homework, so only the answer key has its answer.
-    const bool isExercise = !step.solution.empty();
     const bool hasModelAnswer = !textInCurrentLanguage(step.modelAnswer).isEmpty();
-    m_modelAnswer->setVisible(hasResult && hasModelAnswer && !isExercise);
+    m_modelAnswer->setVisible(hasResult && hasModelAnswer && !step.isExercise());
     m_setup->setVisible(!setupParagraphs(m_session.lesson()).isEmpty());
     m_back->setEnabled(m_session.stepIndex() > 0);
     m_next->setEnabled(m_session.stepIndex() + 1 < steps.size());
@@ -268,6 +270,7 @@ void LessonStrip::restrictLabToStep()
     const StepProgress& progress = m_session.progress();
     LabPage::LessonView view;
     view.observed = step.charted.empty() ? step.observed : step.charted;
+    view.messageBudget = step.pass.maxMessages;
     for (const std::string& name : step.controls) {
         if (name == "links") {
             view.areLinksEditable = true;
@@ -288,6 +291,9 @@ QString LessonStrip::verdict() const
     if (progress.wasStopped) {
         return tr("The run ended early, so it gives no answer. Start it again.");
     }
+    if (progress.metrics && canBeGraded(step)) {
+        return exerciseVerdict();
+    }
     if (!progress.metrics || step.observed.empty()) {
         return {};
     }
@@ -305,9 +311,6 @@ QString LessonStrip::verdict() const
         return tr("You changed the rule, so the explanation may not apply. Click the step’s number to restore it.");
     }
     const QString value = withLocalPercentSigns(QString::fromStdString(formatLessonValue(step.observed, *measured)));
-    if (!step.solution.empty() && !progress.exchanges.empty()) {
-        return exerciseVerdict(value);
-    }
     if (!step.hasAnswer()) {
         return tr("Measured in the last run: %1").arg(value);
     }
@@ -318,20 +321,20 @@ QString LessonStrip::verdict() const
     return text;
 }
 
-/// Reports how the student's rule has done, and how evenly it has spread its messages.
-QString LessonStrip::exerciseVerdict(const QString& measuredText) const
+QString LessonStrip::exerciseVerdict() const
 {
-    const std::vector<ExchangeRow>& pairs = m_session.progress().exchanges;
-    const auto [fewest, most] = std::ranges::minmax(pairs, {}, &ExchangeRow::sent);
-    std::uint64_t messages = 0;
-    for (const ExchangeRow& pair : pairs) {
-        messages += pair.sent;
+    const std::optional<Grade>& grade = m_session.progress().grade;
+    if (!grade) {
+        return tr("Checking your rule…");
     }
-    const QString target = percentText(m_session.step().scenario().effectiveTargetAccuracy(), 0);
-    return tr("Last run: %1 (target: %2). Messages: %3. Pairs of sender and receiver: %4 (fewest messages: %5, "
-              "most: %6).")
-        .arg(measuredText, target, QString::number(messages), QString::number(pairs.size()),
-             QString::number(fewest.sent), QString::number(most.sent));
+    if (grade->hasPassed() && m_session.rule() != m_session.progress().gradedRule) {
+        return tr("Start the changed rule to check it.");
+    }
+    QStringList sentences = {grade->hasPassed() ? tr("Passed.") : tr("Not passed yet.")};
+    for (const LocalizedText& shortfall : grade->shortfalls) {
+        sentences << engineText(shortfall);
+    }
+    return sentences.join(u' ');
 }
 
 /// Reports the measurement and, if the step has answers to choose from, whether the student has chosen the right one.

@@ -37,7 +37,7 @@ private:
     void refreshButtons();
     void restrictLabToStep();
     [[nodiscard]] QString verdict() const;
-    [[nodiscard]] QString exerciseVerdict(const QString& measuredText) const;
+    [[nodiscard]] QString exerciseVerdict() const;
     [[nodiscard]] QString predictionVerdict(double measured, const QString& measuredText) const;
 
     LessonSession& m_session;

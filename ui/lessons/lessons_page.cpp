@@ -8,7 +8,6 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
-#include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lessons/lesson_session.h"
@@ -36,18 +35,6 @@ QLabel* makeLessonLabel(const QString& text, const char* role, int pixelSize, bo
     QObject::connect(&ThemeStore::instance(), &ThemeStore::changed, label, applyFont);
     applyFont();
     return label;
-}
-
-/// Runs the experiments of \p lesson and writes their results as a PDF file. Blocks for up to a minute.
-Result<void> writeAnswerKey(const Lesson& lesson, const std::string& path, const std::string& language,
-                            AnswerOptions options)
-{
-    DatasetLoader loader;
-    options.load = [&loader, stop = options.stop](const Scenario& scenario) {
-        return loader.load(scenario, [&stop](double) { return !stop.stop_requested(); });
-    };
-    GOSSIP_TRY_ASSIGN(const LessonAnswers answers, computeLessonAnswers(lesson, options));
-    return writeReport(report::answerSheetOf(lesson, answers, language), path, language);
 }
 
 }  // namespace
@@ -116,8 +103,7 @@ QLayout* LessonsPage::makeLessonRow(int number, const Lesson& lesson)
         connect(button, &QPushButton::clicked, this, std::move(action));
         row->addWidget(button);
     };
-    addButton(tr("Worksheet"), "link", [this, lesson] { saveSheet(lesson, Sheet::worksheet); });
-    addButton(tr("Answer key"), "link", [this, lesson] { saveSheet(lesson, Sheet::answerKey); });
+    addButton(tr("Worksheet"), "link", [this, lesson] { saveWorksheet(lesson); });
     addButton(tr("Start lesson"), "", [this, lesson] { m_session.begin(lesson); });
     return row;
 }
@@ -128,20 +114,12 @@ QLayout* LessonsPage::makeStatusRow()
     setRole(openButton, "link");
     openButton->setToolTip(tr("To keep your own lessons in this list, put their folders in %1.")
                                .arg(QString::fromStdString(userLessonsFolder().string())));
-    auto* cancel = new QPushButton(tr("Cancel"));
-    cancel->hide();
     connect(openButton, &QPushButton::clicked, this, &LessonsPage::openFolder);
-    connect(cancel, &QPushButton::clicked, this, [this] {
-        m_cancel.request_stop();
-        m_cancel = std::stop_source();  // Sheets that are requested later are not canceled.
-    });
-    connect(&m_job, &BackgroundJob::busyChanged, cancel, &QWidget::setVisible);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(12, 6, 12, 6);
     row->setSpacing(8);
     row->addWidget(openButton);
     row->addWidget(m_status, 1);
-    row->addWidget(cancel);
     return row;
 }
 
@@ -159,67 +137,24 @@ void LessonsPage::openFolder()
     }
 }
 
-void LessonsPage::saveSheet(const Lesson& lesson, Sheet sheet)
+void LessonsPage::saveWorksheet(const Lesson& lesson)
 {
-    const bool isKey = sheet == Sheet::answerKey;
     const std::string language = Language::current().toStdString();
-    const QString name = QString::fromStdString(lesson.id + (isKey ? "-answers-" : "-worksheet-") + language + ".pdf");
-    const QString path = askWhereToSave(this, isKey ? tr("Answer key") : tr("Worksheet"), QDir::home().filePath(name),
-                                        QStringLiteral("PDF (*.pdf)"));
-    if (!path.isEmpty()) {
-        queueSheet(lesson, sheet, path, language);
+    const QString name = QString::fromStdString(lesson.id + "-worksheet-" + language + ".pdf");
+    const QString path =
+        askWhereToSave(this, tr("Worksheet"), QDir::home().filePath(name), QStringLiteral("PDF (*.pdf)"));
+    if (path.isEmpty()) {
+        return;
     }
-}
-
-void LessonsPage::queueSheet(const Lesson& lesson, Sheet sheet, const QString& path, const std::string& language)
-{
-    if (!m_job.isBusy()) {
-        m_sheetLines.clear();
-        m_hasSheetFailed = false;
-    }
-    const qsizetype line = m_sheetLines.size();
-    m_sheetLines.emplace_back();
-    showSheetStatus(line, tr("In the queue: %1").arg(path));
-    AnswerOptions options;
-    options.stop = m_cancel.get_token();
-    options.progress = [this, line, post = m_job.poster()](double share) {
-        post([this, line, share] { showSheetStatus(line, tr("Preparing the PDF… %1").arg(percentText(share, 0))); });
-    };
-    m_job.start([this, lesson, sheet, language, path, line, options] {
-        // This replaces "In the queue" now that the sheet has its turn.
-        options.progress(0.0);
-        const Result<void> written = writeSheet(lesson, sheet, path.toStdString(), language, options);
-        return [this, path, line, written, isCanceled = options.stop.stop_requested()] {
+    m_job.start([this, path, language, sheet = report::worksheetOf(lesson, language)] {
+        return [this, path, written = writeReport(sheet, path.toStdString(), language)] {
             if (written) {
-                showSheetStatus(line, tr("Saved to %1").arg(path));
-            } else if (isCanceled) {
-                showSheetStatus(line, {});
+                showStatus(tr("Saved to %1").arg(path));
             } else {
-                showSheetStatus(line, engineText(written.error()), true);
+                showStatus(engineText(written.error()), true);
             }
         };
     });
-}
-
-/// Runs on a background thread. A sheet that was canceled while it waited fails without a message.
-Result<void> LessonsPage::writeSheet(const Lesson& lesson, Sheet sheet, const std::string& path,
-                                     const std::string& language, const AnswerOptions& options)
-{
-    if (options.stop.stop_requested()) {
-        return Error();
-    }
-    if (sheet == Sheet::answerKey) {
-        return writeAnswerKey(lesson, path, language, options);
-    }
-    return writeReport(report::worksheetOf(lesson, language), path, language);
-}
-
-/// Each sheet has its own line, so that the next one does not hide how it has ended.
-void LessonsPage::showSheetStatus(qsizetype line, const QString& text, bool isError)
-{
-    m_sheetLines[line] = text;
-    m_hasSheetFailed = m_hasSheetFailed || isError;
-    showStatus(m_sheetLines.join(u'\n').trimmed(), m_hasSheetFailed);
 }
 
 void LessonsPage::showStatus(const QString& text, bool isError)

@@ -281,6 +281,10 @@ FaultLabels::FaultLabels(const report::LineFigure& figure, double width, const T
       m_width(width)
 {
     constexpr qsizetype kMaxKeyRows = 3;
+    if (m_spans.size() == 1) {  // A single fault needs no number, because its name can stand above it.
+        m_key << text(m_spans.front().name);
+        return;
+    }
     std::ranges::stable_sort(m_spans, {}, &report::FaultSpan::from);
     for (std::size_t i = 0; i < m_spans.size(); ++i) {
         const QString entry = QStringLiteral("(%1) %2").arg(i + 1).arg(text(m_spans[i].name));
@@ -298,6 +302,9 @@ double FaultLabels::height() const
 {
     if (m_key.isEmpty()) {
         return 0.0;
+    }
+    if (m_spans.size() == 1) {
+        return kFigureTextRow;
     }
     return kFigureTextRow * double(m_key.size() + 1);
 }
@@ -321,6 +328,12 @@ std::vector<FaultLabels::Number> FaultLabels::numbers(const AxisMap& x) const
 void FaultLabels::draw(const Axes& axes, Canvas& canvas) const
 {
     double y = axes.plot.top() - height() + kFigureTextRow / 2.0;
+    if (m_spans.size() == 1) {
+        const double rightmost = std::max(axes.plot.left(), axes.plot.right() - labelWidth(m_key.front()));
+        const double left = std::min(axes.x.position(m_spans.front().from), rightmost);
+        drawLabel({left, y}, m_key.front(), m_width, Qt::AlignLeft, canvas, "muted");
+        return;
+    }
     for (const QString& row : m_key) {
         drawLabel({axes.plot.left(), y}, row, m_width, Qt::AlignLeft, canvas, "muted");
         y += kFigureTextRow;

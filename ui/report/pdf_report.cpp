@@ -4,6 +4,7 @@
 #include "engine/scenario/provenance.h"
 #include "ui/report/figures.h"
 #include "ui/report/formula.h"
+#include "ui/report/miss_rate_cards.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
 #include "ui/report/study_layout.h"
@@ -288,6 +289,7 @@ private:
         m_items.push_back({.height = height.preferred, .minHeight = height.minimum, .gap = 16.0, .draw = draw});
     }
 
+    void add(const rep::MissRateCards& cards) { m_items.push_back(layoutMissRateCards(cards, m_language)); }
     void add(const rep::GossipDrawing& drawing) { m_items.push_back(layoutGossipDrawing(drawing, m_language)); }
 
     const rep::Document& m_document;

@@ -173,14 +173,9 @@ void MainWindow::startDemo()
         m_sessions->yourData.setStep(DataSession::Step::check);
         setPage(Page::data);
     };
-    const auto showOtherPcs = [this] {
-        leaveDemo();
-        setPage(Page::pcs);
-    };
     // The connections are queued because they delete the sender.
     connect(m_demo, &DemoPage::left, this, &MainWindow::leaveDemo, Qt::QueuedConnection);
     connect(m_demo, &DemoPage::ownDataRequested, this, showYourData, Qt::QueuedConnection);
-    connect(m_demo, &DemoPage::otherPcsRequested, this, showOtherPcs, Qt::QueuedConnection);
     connect(m_demo, &DemoPage::failed, this, showFailure, Qt::QueuedConnection);
     m_root->setCurrentIndex(m_root->addWidget(m_demo));
     m_demo->setFocus();

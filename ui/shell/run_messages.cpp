@@ -29,8 +29,11 @@ RunMessages::RunMessages(WindowSessions& sessions, MessageBar& bar) : QObject(&b
 void RunMessages::showFailure(const QString& message)
 {
     const std::optional<RunFailure>& failure = m_sessions.lab.control().failure();
-    if (!failure || failure->isWarning()) {  // A warning does not explain an error.
+    if (!failure) {
         return m_bar.showError(message);
+    }
+    if (failure->isWarning()) {  // A warning does not explain the error, but must not be lost to it.
+        return m_bar.showError(engineText(failure->what) + u' ' + message);
     }
     if (failure->isInRule() && m_sessions.lab.rules().isUsed()) {
         return;  // The Lab shows it beside the editor.

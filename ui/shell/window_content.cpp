@@ -73,6 +73,10 @@ void WindowContent::makePages()
 
     connect(m_labPage, &LabPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_labPage, &LabPage::exported, this, &WindowContent::confirmSaved);
+    connect(m_labPage, &LabPage::repeatsRequested, this, [this] {
+        setPage(MainWindow::Page::compare);
+        m_comparePage->repeatLabRun();
+    });
     connect(m_dataPage, &DataPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_dataPage, &DataPage::trainingRequested, this, [this](const Scenario& scenario) {
         showInLab(scenario);
@@ -135,6 +139,9 @@ MainWindow::Page WindowContent::page() const
 
 void WindowContent::setPage(MainWindow::Page shown)
 {
+    if (page() == MainWindow::Page::lab && shown != page()) {
+        m_messageBar->hide();  // What it says about the Lab's model would be taken for a study's.
+    }
     setFocus();  // Otherwise the focus would jump from the old page to the first tab, and mark it.
     m_pages->setCurrentIndex(int(shown));
     m_topRow->setCurrentTab(int(shown));

@@ -83,7 +83,7 @@ struct RuleFiles {
     std::vector<std::string> unusable;  ///< The files that hold no rule.
 };
 
-/// Fails only if none of the files holds a rule, so that one wrong file does not keep a teacher from grading the rest.
+/// Fails only if none of the files holds a rule, so that one wrong file does not prevent comparing the rest.
 Result<RuleFiles> readRuleFiles(const std::vector<std::string>& paths)
 {
     // The name of a variant may have 100 characters, and truncateForDisplay() adds one for the ellipsis.
@@ -299,7 +299,7 @@ Examples:
   gossiplab-cli compare playground --protocols gosgd,local-sgd --tune
   gossiplab-cli compare uneven-data --vary network.packet_loss=0,0.01 -o loss
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
-  gossiplab-cli compare playground --protocols gosgd --rule homework/*.lua
+  gossiplab-cli compare playground --protocols gosgd --rule rules/*.lua
   gossiplab-cli compare slow-network --protocols gosgd,local-sgd \
     --vary network.model_mb=100,4000 --set workers.step_ms=500
   gossiplab-cli compare paper-consensus

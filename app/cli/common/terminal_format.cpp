@@ -148,15 +148,16 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
 {
     std::string text;
     std::string line = prefix;
+    const int indent = displayWidth(prefix);
     std::size_t begin = 0;
     while (begin < sentence.size()) {
         const std::size_t end = unbreakableEnd(sentence, begin);
         const std::string word = sentence.substr(begin, end - begin);
-        if (line.size() > prefix.size() && displayWidth(line) + 1 + displayWidth(word) > width) {
+        if (displayWidth(line) > indent && displayWidth(line) + 1 + displayWidth(word) > width) {
             text += line + "\n";
-            line = std::string(prefix.size(), ' ');
+            line = padded("", indent);
         }
-        if (line.size() > prefix.size()) {
+        if (displayWidth(line) > indent) {
             line += " ";
         }
         line += word;

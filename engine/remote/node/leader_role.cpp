@@ -50,7 +50,15 @@ void LeaderRole::syncWithMesh(transport::EncryptedMesh& mesh)
         m_hasChangedInvitation = false;
     }
     m_invitation = mesh.invitation;
-    m_pendingKeys = {.incompatible = mesh.incompatibleKeys, .greeted = mesh.greetedKeys()};
+
+    // The lanes of a member that leaves close one after the other, which must not look as if it were connecting.
+    std::set<std::string> greeted = mesh.greetedKeys();
+    std::erase_if(m_arrivedKeys, [&greeted](const std::string& key) { return !greeted.contains(key); });
+    for (const auto& [process, peer] : mesh.connectedPeers()) {
+        m_arrivedKeys.insert(peer.key);
+    }
+    std::erase_if(greeted, [this](const std::string& key) { return m_arrivedKeys.contains(key); });
+    m_pendingKeys = {.incompatible = mesh.incompatibleKeys, .greeted = greeted};
 }
 
 void LeaderRole::refreshAddresses(int port)

@@ -61,6 +61,7 @@ private:
     bool m_hasChangedInvitation = false;
     std::vector<std::string> m_addresses;
     NodeTable::PendingKeys m_pendingKeys;  ///< A copy of the mesh's.
+    std::set<std::string> m_arrivedKeys;   ///< The members that have had both lanes since they greeted.
     NodeTable m_table;
     std::shared_ptr<CommandLog> m_run;
     std::uint64_t m_runDigest = 0;  ///< That of m_run at the last refreshAnnouncements().

@@ -123,7 +123,8 @@ public:
     /// Starts \p scenario on the connected PCs, and returns the Run that records it and whose commands apply to all of
     /// them. It blocks until all have loaded their data. Fails, naming the PC, if one refuses or if the protocol needs
     /// a link that does not work. A PC that drops out meanwhile counts as down, and joins when it returns. An earlier
-    /// run ends. \param scenario  On built-in data. See distributionNotes() for what will differ from it.
+    /// run ends.
+    /// \param scenario  On built-in data. See distributionNotes() for what will differ from it.
     Result<std::unique_ptr<Run>> startRun(const Scenario& scenario, DatasetPtr dataset, RunOptions options,
                                           const ContinuePredicate& shouldContinue);
     /// Sends a view of the run to the members that are in it; see RunViewWriter. One that lags behind misses some.
@@ -149,8 +150,8 @@ public:
     void setProgress(std::optional<double> share);
     /// Like runStudy(), with this PC as one site. It blocks until the study is complete, and waits for PCs that have
     /// dropped out; see goOnWithout(). It fails if a site declines or cannot go on, or if the leader stops. Every site
-    /// gets the same result, with only its own scores, images and models. \param options  Of the scenario, only the
-    /// name and `dataset` are used, and they stay on this PC. The offer
+    /// gets the same result, with only its own scores, images and models.
+    /// \param options  Of the scenario, only the name and `dataset` are used, and they stay on this PC. The offer
     ///                 replaces the false-alarm rate. `load` is called several times, at first without a backbone.
     Result<Study> takePart(const Consent& consent, const StudyOptions& options);
     /// Like takePart(), for the study in `options.folder` after this PC or the leader has stopped.

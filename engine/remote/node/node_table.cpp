@@ -119,16 +119,20 @@ std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::
         if (isSite && m_dropouts.contains(member.name)) {
             node.dropouts = m_dropouts.at(member.name);
         }
+        const bool isLeftOut = std::ranges::count(study.leftOut, member.name) > 0;
         const auto found = m_byName.find(member.name);
         if (found == m_byName.end()) {
             node.metrics = metricsWithoutConnection(member, pending, /*isLeaderAlone=*/m_byName.size() < 2);
+            if (isLeftOut) {
+                node.metrics.problem = {GOSSIP_TEXT("The study goes on without %1 and its data."), {member.name}};
+            }
             continue;
         }
         const Entry& entry = found->second;
         node.host = entry.peer.host;
         node.metrics = entry.heartbeat.metrics;
         node.roundTripsMs = entry.heartbeat.roundTripsMs;
-        if (std::ranges::count(study.leftOut, member.name) > 0) {
+        if (isLeftOut) {
             node.metrics = {NodeState::refused};
         }
         // The heartbeat predates the offer. SiteConsent would take its `refused` from an earlier run or study for a

@@ -197,11 +197,10 @@ std::optional<double> waitedShare(const Record& record)
     return meanS / record.metrics.timeS;
 }
 
-bool isStarved(const Scenario& scenario, const Record& earlier, const Record& later)
+double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Record& later)
 {
-    constexpr double kLeastShareOfSteps = 0.6;
     if (scenario.clock != Clock::live || scenario.workers.stepMs <= 0.0) {
-        return false;
+        return 1.0;
     }
     double availableS = 0.0;  // The time that all workers together had for steps at full speed.
     for (std::size_t i = 0; i < std::min(earlier.workers.size(), later.workers.size()); ++i) {
@@ -215,7 +214,7 @@ bool isStarved(const Scenario& scenario, const Record& earlier, const Record& la
     // Each worker may be in the middle of one more step.
     const auto steps = double(later.metrics.steps - earlier.metrics.steps + later.workers.size());
     const double usedS = 1e-3 * scenario.workers.stepMs * steps;
-    return usedS < kLeastShareOfSteps * availableS;
+    return usedS < availableS ? usedS / availableS : 1.0;
 }
 
 bool isSetting(const Fault& fault)

@@ -37,9 +37,9 @@ std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summar
 /// Returns the mean share of the time up to \p record that the workers have waited, or nullopt at time 0.
 std::optional<double> waitedShare(const Record& record);
 
-/// Returns true if, between two records of a run in real time, the workers made far fewer steps than
-/// `workers.step_ms` allows them outside their waits. The processor is then the limit.
-bool isStarved(const Scenario& scenario, const Record& earlier, const Record& later);
+/// Returns the steps that live workers made between two records, as a share of those that their step time allowed
+/// while they neither waited nor were down. It is less than 1 only if the processor was too busy.
+double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Record& later);
 
 /// Returns true if \p fault changes the network or the gossip probability until the next such change replaces it.
 bool isSetting(const Fault& fault);

@@ -148,9 +148,9 @@ bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion)
 
 LocalizedText describeLoss(const BeforeLoss& loss)
 {
-    return {GOSSIP_TEXT("The run lost contact with %1 of its workers after %2 s. As the others train on, they forget "
-                        "what their own "
-                        "data lack. The model from just before the loss scores %3, and the final one %4."),
+    return {GOSSIP_TEXT(
+                "The run lost contact with %1 of its workers after %2 s. As the others train on, they forget "
+                "what their own data lack. The model from just before the failure scores %3, and the final one %4."),
             {std::to_string(loss.lostWorkers), formatFixed(loss.timeS, 1), formatPercent(loss.score),
              formatPercent(loss.finalScore)}};
 }

@@ -85,7 +85,7 @@ LocalizedText targetOutcomeText(TargetOutcome outcome)
     case TargetOutcome::reached:
         return {GOSSIP_TEXT("reached"), {}};
     case TargetOutcome::lost:
-        return {GOSSIP_TEXT("not kept"), {}};
+        return {GOSSIP_TEXT("fell back"), {}};
     case TargetOutcome::stopped:
         return {GOSSIP_TEXT("stopped early"), {}};
     case TargetOutcome::missed:

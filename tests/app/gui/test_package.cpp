@@ -125,7 +125,7 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
     for (const char* command :
-         {"study", "run", "compare", "list", "data", "models", "predict", "export", "join", "pcs"}) {
+         {"study", "run", "compare", "list", "data", "models", "predict", "export", "grade", "join", "pcs"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {

@@ -78,7 +78,7 @@ void TestVerdicts::aVariantThatLosesTheTargetNeitherWinsNorTies()
     QCOMPARE(result.variants[0].reached, 5);
     QVERIFY(result.variants[0].hasLostTarget && !result.variants[1].hasLostTarget);
     QVERIFY(says(result.verdict, "^guarded wins: it reaches 80 % in .* and keeps it, while plain falls back to"));
-    QCOMPARE(report::variantTable(result).rows[0].cells[1].str(), std::string("not kept"));
+    QCOMPARE(report::variantTable(result).rows[0].cells[1].str(), std::string("fell back"));
 
     const ComparisonResult undefended =
         compared({.scenario = attacked, .protocols = {"gossip-average"}, .seeds = {1, 2, 3}, .rules = {plain}});

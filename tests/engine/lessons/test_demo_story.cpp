@@ -39,10 +39,21 @@ private Q_SLOTS:
     {
         for (int seed = 1; seed <= test::seeds(20); ++seed) {
             const auto alone = start(scenarioOf(DemoRun::alone, seed));
-            alone->runUntil(15.0);
+            alone->runUntil(60.0);
             const auto together = start(scenarioOf(DemoRun::together, seed));
-            together->runUntil(15.0);
-            QVERIFY(demoErrors(*together)->missed < 0.5 * demoErrors(*alone)->missed);
+            together->runUntil(60.0);
+            const DemoOutcome before = *demoOutcome(*alone, m_data);
+            const DemoOutcome after = *demoOutcome(*together, m_data);
+            qInfo("missed %.3f and %.3f, false alarms %.3f and %.3f", before.missed, after.missed, before.falseAlarms,
+                  after.falseAlarms);
+            QVERIFY(after.missed < 0.5 * before.missed);
+            QVERIFY(before.bytesSent == 0 && after.bytesSent > 0);
+
+            // The run's own last evaluation is a second source of the answers.
+            QCOMPARE(before.examples.size(), 3U);
+            for (const auto& [sample, answer] : before.examples) {
+                QCOMPARE(int(answer), alone->wait().final.workers[kDemoShownWorker].exampleAnswers.at(sample));
+            }
         }
     }
 
@@ -60,17 +71,21 @@ private Q_SLOTS:
             const double cutOff = accuracyAt(cut.atS + *cut.forS - 0.1, kDemoCutWorker);
             const double returned = accuracyAt(30.0, kDemoCutWorker);
             qInfo("before %.2f, the others %.2f, cut off %.2f, returned %.2f", before, others, cutOff, returned);
-            QVERIFY(others > before && others < 0.9 && cutOff < others && returned > 0.9);
+            QVERIFY(cutOff < before && others > 0.6 && cutOff < others && returned > 0.9);
         }
     }
 
-    void thePresenterCanTalkForFiveMinutes()
+    void theEndingStaysTrueWhenGossipLoses()
     {
-        const auto together = start(scenarioOf(DemoRun::together, 1));
-        for (int minute = 1; minute <= 5; ++minute) {
-            together->runUntil(60.0 * minute);
-            QVERIFY(together->evaluate({minute % 3}, {.samples = 400})->accuracy > 0.95);
-        }
+        const auto says = [](double missed, double falseAlarms, const char* words) {
+            const report::DemoEnding ending =
+                report::demoEnding({.missed = 0.4}, {.missed = missed, .falseAlarms = falseAlarms});
+            return QString::fromStdString(ending.headline.str() + ending.costs.items.back().name.str()).contains(words);
+        };
+        QVERIFY(says(0.0, 0.0, "find the defects") && says(0.0, 0.0, "0 % either way"));
+        QVERIFY(says(0.2, 0.0, "miss fewer defects."));
+        QVERIFY(says(0.0, 0.3, "reject more good parts") && says(0.0, 0.3, "against 0 % alone"));
+        QVERIFY(says(0.39, 0.0, "did not help") && says(0.6, 0.0, "did not help"));
     }
 
     /// The last scenes say that loss slows all-reduce more than Local SGD and update gossip, and that nobody wins

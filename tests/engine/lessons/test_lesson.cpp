@@ -156,6 +156,8 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("a rule that is not Lua", "lesson.json", "\"pairs\"", R"("pairs", "rule": "en.md")", "line 4: steps[0].rule: ");
     row("a solution without a start", "lesson.json", "\"try\"", R"("try", "solution": "a.lua")",
         "steps[3].rule: this key is required");
+    row("a pass condition without an exercise", "lesson.json", "\"try\"", R"("try", "pass": {})",
+        "steps[3].solution: this key is required");
     row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
     row("other steps", "en.md", "## twice", "## double",
         "en.md: step 2 is \"double\" here and \"twice\" in lesson.json");

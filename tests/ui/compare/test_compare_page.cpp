@@ -233,7 +233,7 @@ void TestComparePage::aSelectedPointIsTriedInTheLab()
 {
     Rig rig;
     rig.lab.load(*bundledScenario("playground")
-                      ->with({"dataset.points.shape=clusters", "stop.seconds=4", "evaluation.goal=0.8"}));
+                      ->with({"clock=live", "dataset.points.shape=clusters", "stop.seconds=4", "evaluation.goal=0.8"}));
     const QSignalSpy switches(rig.page.get(), &ComparePage::labRequested);
     const QSignalSpy loads(rig.page.get(), &ComparePage::experimentRequested);
     user::click(*rig.page, "What should we use?");

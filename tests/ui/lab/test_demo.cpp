@@ -45,7 +45,7 @@ private Q_SLOTS:
         DemoSession& demo = page.session();
         LabSession& lab = demo.lab(DemoRun::together);
         lab.control().setPace(10.0);
-        demo.lab(DemoRun::broken).control().setPace(5.0);
+        demo.lab(DemoRun::broken).control().setPace(1.0);
         page.resize(1366, 768);
         page.show();
         const auto score = [&lab] { return lab.history().selected()->curves().score.newest()->y(); };
@@ -62,23 +62,29 @@ private Q_SLOTS:
         QVERIFY(user::visibleText(page).contains("Synthetic images"));
         user::click(page, "Next (Space)");
         user::click(page, "Next (Space)");
-        QTRY_VERIFY_WITH_TIMEOUT(demo.errors(DemoRun::alone) && demo.errors(DemoRun::together), kSceneMs);
-        QVERIFY(demo.errors(DemoRun::together)->missed < demo.errors(DemoRun::alone)->missed);
+        QTRY_VERIFY_WITH_TIMEOUT(demo.outcome(DemoRun::alone) && demo.outcome(DemoRun::together), kSceneMs);
+        QVERIFY(demo.outcome(DemoRun::together)->missed < demo.outcome(DemoRun::alone)->missed);
         QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0 && wrongTiles() == 0, kSceneMs);
 
         const auto shows = [&page](const QString& text) { return user::visibleText(page).contains(text); };
         user::click(page, "Next (Space)");
-        QTRY_VERIFY_WITH_TIMEOUT(shows("All are back"), kSceneMs);
+        QTRY_VERIFY_WITH_TIMEOUT(user::control<QAbstractButton>(page, "Stop the PC of Factory C").isEnabled(),
+                                 kSceneMs);
         user::click(page, "Stop the PC of Factory C");
         QTRY_VERIFY_WITH_TIMEOUT(shows("No factory waits"), kSceneMs);
-        user::click(page, "Restart the PC of Factory C");
-        QTRY_VERIFY_WITH_TIMEOUT(shows("All are back"), kSceneMs);
+        demo.shownLab().control().setPace(0.0);
+        QTRY_VERIFY_WITH_TIMEOUT(shows("Not all came back"), kSceneMs);
+        user::click(page, "Run again");
+        QTRY_VERIFY_WITH_TIMEOUT(shows("All are back. The weakest"), kSceneMs);
+        QVERIFY(!demo.shownLab().control().isActive() && !lab.control().isActive());  // The scenes hold still.
 
         const auto showsRaces = [&shows](const MeasuredRaces& measured) {
             return shows(engineText(report::raceHeadline(measured))) &&
                    shows(engineText(report::raceWinCounts(measured)));
         };
         user::click(page, "Next (Space)");
+        QVERIFY(!user::control<QAbstractButton>(page, "Next (Space)").isEnabled());
+        user::click(page, "Race it against other methods");
         demo.shownLab().control().setPace(5.0);
         QVERIFY(showsRaces(races.withLoss));
         user::click(page, "Without loss");
@@ -91,25 +97,27 @@ private Q_SLOTS:
             const std::optional<Transfer> spent = demo.shownLab().history().runs()[side]->toTarget();
             return spent ? spent->seconds : HUGE_VAL;
         };
-        QCOMPARE(shows("gossip lost this race"), timeS(0) > timeS(1));
-        QCOMPARE(shows("gossip won this race"), timeS(0) < timeS(1));
+        QCOMPARE(shows("gossip was second in this race"), timeS(0) > timeS(1));
+        QCOMPARE(shows("gossip was first in this race"), timeS(0) < timeS(1));
         QVERIFY(showsRaces(races.withoutLoss));  // One race does not change the headline.
 
-        user::click(page, "6 The result");
-        QVERIFY(shows("Defects taken for good: " + percentText(demo.errors(DemoRun::alone)->missed)));
+        user::click(page, "5 The result");
+        QVERIFY(shows("Together, the factories find") && shows("slowed for viewing"));
+        QVERIFY(shows(byteCountText(lab.history().selected()->summary->final.metrics.bytesSent)));
+        QVERIFY(!shows("You do not trust"));
+        user::click(page, "When gossip does not help");
+        QVERIFY(shows("You do not trust"));
         QSignalSpy saved(&demo, &DemoSession::handoutFinished);
         demo.saveHandout(folder.filePath("missing/handout.pdf"));
         QVERIFY(saved.wait(kPatienceMs) && shows("Cannot write"));
         for (const char* language : {"en", "ja"}) {
             const QByteArray pdf =
-                renderPdf(report::demoHandout(demo.summary(), races.withLoss), ReportLanguage(language), "{}");
+                renderPdf(report::demoHandout(*demo.ending(), races), ReportLanguage(language), "{}");
             QCOMPARE(pdf.count("/Type /Page\n"), 1);
         }
         const QSignalSpy ownData(&page, &DemoPage::ownDataRequested);
-        const QSignalSpy otherPcs(&page, &DemoPage::otherPcsRequested);
         user::click(page, "Try your own images");
-        user::click(page, "Invite other PCs");
-        QVERIFY(ownData.size() == 1 && otherPcs.size() == 1);
+        QCOMPARE(ownData.size(), 1);
         QVERIFY(!QFile::exists(runsFolder()));
     }
 };

@@ -113,7 +113,7 @@ private Q_SLOTS:
             return contentOf(exportTo(Kind::model, run, lab.path(button + ".onnx")).path);
         };
         QVERIFY(run->summary->beforeLoss);
-        QVERIFY(exportChoosing("Model from before the loss") == contentOf(run->folder + "/before-loss.onnx"));
+        QVERIFY(exportChoosing("Model from before the failure") == contentOf(run->folder + "/before-loss.onnx"));
         QVERIFY(exportChoosing("Final model") == contentOf(run->folder + "/model.onnx"));
     }
 

@@ -141,9 +141,12 @@ private Q_SLOTS:
         m_leader->lab.startOnPcs();
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored, kPatienceMs);
         m_leader.reset();
-        QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("Down: Osaka") && m_member->shows("this PC’s own"), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("No contact with Osaka") && m_member->shows("this PC only") &&
+                                     m_member->shows("this PC’s own"),
+                                 kPatienceMs);
         const std::uint64_t steps = m_member->now().status.workers[1].steps;
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored->workers[1].steps > steps, kPatienceMs);
+        QVERIFY(!m_member->shows("mean of the workers") && !m_member->shows("To save time"));
     }
 
     void aStalledSurvivorLooksStalled()
@@ -152,7 +155,8 @@ private Q_SLOTS:
         m_leader->lab.startOnPcs();
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().status.steps > 0, kPatienceMs);
         m_leader.reset();
-        QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("Nothing moves") && m_member->shows("has dropped out"), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("Nothing moves") && m_member->shows("does not answer"), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_member->lab.history().selected()->curves().trainLoss.newest(), kPatienceMs);
     }
 
     void aRaceRunsInTurnWithTheSameFaults()
@@ -201,7 +205,7 @@ private Q_SLOTS:
         m_leader->lab.startOnPcs();
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored, kPatienceMs);
         m_leader.reset();
-        QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_member->shows("Osaka has dropped out"), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_member->shows("Osaka does not answer"), kPatienceMs);
         QCOMPARE(m_member->lab.history().selected()->summary->outcome, RunState::finished);
         QVERIFY(QFile::exists(m_member->lab.history().selected()->folder + "/model.onnx"));
     }

@@ -15,9 +15,12 @@
 #include "ui/lab/charts/timeline.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/map/worker_map.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
 
+#include <QClipboard>
 #include <QMenu>
 #include <QSettings>
 #include <QSlider>
@@ -100,11 +103,76 @@ private Q_SLOTS:
         QVERIFY(!m_lab->shownDataset() && map().shape() == MapLayout::Shape::imageCard);  // The data are still loading.
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().shownRuns().back()->scenario.protocol.id, "isolated");
+        for (const LabRunPtr& run : m_lab->history().shownRuns()) {
+            QCOMPARE(run->scenario.clock, Clock::live);
+        }
+        QVERIFY(runs().isColumnHidden(4) && !user::findIn<QComboBox>(*m_page, "Speed"));
         QVERIFY(user::findIn<Timeline>(*m_page, "Timeline") == nullptr);  // Neither of the two ever waits.
         QCOMPARE(m_lab->history().selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
             QTRY_VERIFY2_WITH_TIMEOUT(!chart(name).lines.empty(), name, kPatienceMs);
         }
+    }
+
+    void aLiveRaceSharesFaultsAndSaysIfItCannotKeepItsPace()
+    {
+        // No processor makes a step of this model in 10 µs.
+        m_lab->load(*ScenarioDocument::parse(kEndless, {"model.id=mlp", "workers.step_ms=0.01"}));
+        m_lab->settings().setRivalProtocol("isolated");
+        startAndWaitForAScore();
+        injectFault(m_lab->control(), LabFault::crash, {1});
+        for (const LabRunPtr& run : m_lab->history().shownRuns()) {
+            QTRY_VERIFY_WITH_TIMEOUT(run->latest().status.faults->isDown(1), kPatienceMs);
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(shows("could not keep the pace"), kPatienceMs);
+    }
+
+    void aRaceAtFullSpeedEndsWithAPlainAnswer()
+    {
+        // At the normal speed, this race would outlast the test's patience.
+        m_lab->load(
+            *bundledScenario("playground")
+                 ->with({"stop.seconds=300", "workers.step_ms=250", "evaluation.every_s=10", "recording.every_s=10"}));
+        user::choose(*m_page, "Speed", "Full speed");
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().endedRuns().size() == 2, kPatienceMs);
+        const LabRunPtr run = m_lab->history().selected();
+        QVERIFY(shows("With GoSGD, the workers reached 90 %") && shows(byteCountText(run->toTarget()->bytes)));
+        QVERIFY(shows("Alone, the workers ended at") && !shows("keep the pace"));
+        const QSignalSpy asked(m_page.get(), &LabPage::repeatsRequested);
+        QCOMPARE(m_lab->settings().setField("protocol.probability", "0.9"), QString());
+        user::click(*m_page, "Was it luck?");
+        QVERIFY(asked.size() == 1 && m_lab->shownSetup().run == run);
+
+        const auto& accuracy = user::control<TimeChart>(*m_page, "Accuracy");
+        QVERIFY(accuracy.toolTipAt(QPointF(accuracy.width() / 2.0, 30.0)).contains("#1"));
+        QVERIFY(accuracy.toolTipAt(QPointF(1.0, 1.0)).isEmpty());
+        accuracy.parentWidget()->actions().constFirst()->trigger();
+        QVERIFY(QGuiApplication::clipboard()->image().width() > 2 * accuracy.width());
+
+        QCOMPARE(m_lab->settings().setField("workers.count", "4"), QString());
+        QCOMPARE(runs().rowCount(), 2);
+        QCOMPARE(m_lab->settings().setField("dataset.points.shape", R"("rings")"), QString());
+        QCOMPARE(runs().rowCount(), 0);
+    }
+
+    void aMuchBetterExportedModelIsMentioned()
+    {
+        const auto sentenceWith = [](double averaged) {
+            RunUpdate update;
+            Record& record = update.delta.records.emplace_back();
+            record.metrics.testAccuracy = 0.76;
+            record.metrics.averagedAccuracy = averaged;
+            LabRun run;
+            run.scenario = bundledScenario("playground")->scenario();
+            run.scenario.evaluation.metric = Metric::accuracy;
+            run.add(update);
+            run.summary.emplace().final = record;
+            run.summary->outcome = RunState::finished;
+            return RunTexts::state(run);
+        };
+        QVERIFY(sentenceWith(0.96).contains("76.0 %") && sentenceWith(0.96).contains("96.0 %"));
+        QVERIFY(!sentenceWith(0.77).contains("export"));
     }
 
     void aSliderActsAtOnceIsMarkedAndStays()
@@ -119,7 +187,7 @@ private Q_SLOTS:
         stop();
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().selected()->scenario.network.packetLoss, 0.1);
-        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "Gossip: GoSGD, 10 % packet loss", kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 Gossip: GoSGD, 10 % packet loss", kPatienceMs);
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -197,12 +265,12 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
-        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "Local only", kPatienceMs);
-        QCOMPARE(runs().item(1, 0)->text(), "Gossip: GoSGD");
+        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 Local only", kPatienceMs);
+        QCOMPARE(runs().item(1, 0)->text(), "#1 Gossip: GoSGD");
         QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
         runs().selectRow(1);
         QCOMPARE(m_lab->history().selected()->number, 1);
-        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("Local only"));
+        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2 Local only"));
     }
 
     void anExperimentThatWasSetAsideKeepsItsRuns()
@@ -420,6 +488,7 @@ private Q_SLOTS:
 
     void aRaceGivesBothTheSameFaultsAndCanBeReplayed()
     {
+        user::choose(*m_page, "Clock", "Simulated");
         user::choose(*m_page, "Race against", "Synchronous: All-reduce SGD");
         startAndWaitForAScore();
         const std::vector<LabRunPtr> race = m_lab->history().shownRuns();
@@ -488,7 +557,7 @@ private Q_SLOTS:
                                   {"at_s": 1.5, "kind": "crash", "workers": [2]}])"}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
-        QCOMPARE(runs().item(0, 0)->text(), "Update gossip, 10 % dropped messages and 2 more");
+        QCOMPARE(runs().item(0, 0)->text(), "#1 Update gossip, 10 % dropped messages and 2 more");
         QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().item(0, 2)->text()).hasMatch());
     }
 
@@ -603,7 +672,7 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Example", "Three factories");
         QCOMPARE(runs().rowCount(), 1);
-        QCOMPARE(runs().item(0, 0)->text(), "Server: EASGD");
+        QCOMPARE(runs().item(0, 0)->text(), "#1 Server: EASGD");
     }
 
     void aLoneFactoryKeepsItsOwnClasses()

@@ -107,7 +107,6 @@ private Q_SLOTS:
         QVERIFY(agreement(2, together) > 0.9 && agreement(2, alone) < 0.75);
         m_lab->history().select(race[1]);
         QVERIFY(agreement(2, alone) > 0.9 && agreement(2, together) < 0.75);
-        QVERIFY(shows("same learning rate"));
 
         m_lab->history().select(race[0]);
         Q_EMIT m_page->findChild<LabCharts*>()->timePicked(0.0);

@@ -126,7 +126,7 @@ struct LessonRig {
     {
         QSignalSpy ended(&lab, &LabSession::runEnded);
         const QObject receiver;
-        QObject::connect(&lab.control(), &RunSession::updated, &receiver, [this] { endSlowMotion(lab); });
+        QObject::connect(&lab.control(), &RunSession::updated, &receiver, [this] { lab.control().setPace(0.0); });
         click(start);
         return ended.wait(user::kPatienceMs);
     }
@@ -156,7 +156,7 @@ private Q_SLOTS:
     void linksCanBeEditedByKeyboardButNotCutApart();
     void workersShowTheirWeights();
     void everyStepStaysOnTheChart();
-    void theWorksheetAndTheAnswerKeyAreSaved();
+    void studentsGetTheWorksheetButNoAnswerKey();
     void aStoppedRunGivesNoAnswer();
     void anAccuracyIsGuessedWithASlider();
     void aMissedTargetIsDrawnAndNamed();
@@ -335,36 +335,28 @@ void TestLessons::everyStepStaysOnTheChart()
              QStringList({"ring", "star", "complete", "weights", "try"}));
 }
 
-void TestLessons::theWorksheetAndTheAnswerKeyAreSaved()
+void TestLessons::studentsGetTheWorksheetButNoAnswerKey()
 {
     LessonRig rig;
     const LessonsPage list(rig.session);
-    for (const QString& sheet : QStringList{"Answer key", "Worksheet"}) {
-        const QString path = m_folder.filePath(sheet + ".pdf");
-        QTimer typist;
-        connect(&typist, &QTimer::timeout, [&path] {
-            if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
-                dialog->findChild<QLineEdit*>()->setText(path);
-                static_cast<QDialog*>(dialog)->accept();
-            }
-        });
-        typist.start(10);
-        user::click(list, sheet + ": Graphs");
-        QVERIFY(user::visibleText(list).contains("In the queue: " + path));
-        QVERIFY(user::control<QPushButton>(list, "Worksheet: Graphs").isEnabled());
-    }
-    QTRY_COMPARE_WITH_TIMEOUT(user::visibleText(list).count("Saved to "), 2, user::kPatienceMs);
+    QVERIFY(!user::findIn<QPushButton>(list, "Answer key: Graphs"));
+    const QString path = m_folder.filePath("worksheet.pdf");
+    QTimer typist;
+    connect(&typist, &QTimer::timeout, [&path] {
+        if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+            dialog->findChild<QLineEdit*>()->setText(path);
+            static_cast<QDialog*>(dialog)->accept();
+        }
+    });
+    typist.start(10);
+    user::click(list, "Worksheet: Graphs");
+    QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(list).contains("Saved to "), user::kPatienceMs);
     if (QStandardPaths::findExecutable("pdftotext").isEmpty()) {
         QSKIP("pdftotext is not installed (poppler-utils): the sheets are not read back");
     }
-    const auto textOf = [this](const char* name) {
-        return test::runProgram("pdftotext", {"-raw", m_folder.filePath(name), "-"}).out.simplified();
-    };
-    const QString worksheet = textOf("Worksheet.pdf");
-    const QString key = textOf("Answer key.pdf");
+    const QString worksheet = test::runProgram("pdftotext", {"-raw", path, "-"}).out.simplified();
     QVERIFY(worksheet.contains("Question 6") && worksheet.contains("How much remains?"));
     QVERIFY(!worksheet.contains("on the ring") && !worksheet.contains("opposite"));
-    QVERIFY(key.contains("% on the ring") && key.contains("Link opposite workers."));
 }
 
 void TestLessons::aStoppedRunGivesNoAnswer()
@@ -412,6 +404,7 @@ void TestLessons::overlappingFaultsAreShadedOnce()
 {
     const auto imageWith = [](std::size_t faults) {
         TimeChart chart("Accuracy", 0);
+        chart.hideFaultLabels();
         chart.resize(300, 200);
         report::LineFigure content;
         content.faultSpans.assign(faults, {{}, report::ColorRole::cut, 0.25, 0.75});
@@ -509,7 +502,7 @@ void TestLessons::aStepCanRaceAnEarlierOne()
     QTRY_COMPARE_WITH_TIMEOUT(rig.labelsOf("Share of all possible steps [%]"),
                               QStringList({"Ring all-reduce", "Local SGD", "formula"}), user::kPatienceMs);
     QVERIFY(rig.lab.history().selected()->color == report::ColorRole::localSgd);  // As in reports.
-    endSlowMotion(rig.lab);
+    rig.lab.control().setPace(0.0);
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
     rig.click("Back");  // The race has also measured the step that was skipped.
     QVERIFY(rig.session.measured() && rig.isEnabled("Start"));
@@ -546,14 +539,21 @@ void TestLessons::anExerciseShowsWhatIsMarked()
 {
     LessonRig rig;
     rig.begin("08-rule");
-    rig.session.goToStep(2);
-    const QString even = "Messages: 600. Pairs of sender and receiver: 30 (fewest messages: 20, most: 20).";
+    rig.session.goToStep(3);
+    QCOMPARE(
+        rig.lab.settings().setField(
+            "protocol.script", R"("function after_step() send(random_neighbor(), x) end function on_receive() end")"),
+        QString());
     QVERIFY(rig.runToEnd());
-    QVERIFY(rig.shows("(target: 90 %). Messages: ") && !rig.shows(even));
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("Not passed yet.") && rig.shows("but the budget is 120."), user::kPatienceMs);
+    QCOMPARE(rig.chart("Messages sent").lines.front().points.back().y, 120.0);
+    QCOMPARE(rig.chart("Messages sent").lines.back().points.back().y, double(*rig.session.progress().grade->messages));
     const std::string solution = QByteArray::fromStdString(rig.session.step().solution).simplified().toStdString();
     QCOMPARE(rig.lab.settings().setField("protocol.script", '"' + solution + '"'), QString());
     QVERIFY(rig.runToEnd());
-    QVERIFY(rig.shows(even));
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("Passed."), user::kPatienceMs);
+    QCOMPARE(rig.lab.settings().setField("protocol.script", R"("n = 1")"), QString());
+    QVERIFY(!rig.shows("Passed."));
 }
 
 void TestLessons::aScoreJustBelowTheTargetIsNotShownAsIt()
@@ -625,8 +625,7 @@ void TestLessons::onlyTheAnswerKeyHasCurvesAndSolutions()
         QCOMPARE(text.find(step.solution) != std::string::npos, isKey);
         QCOMPARE(text.find(step.scenario().protocol.script) != std::string::npos, !isKey);
         QVERIFY(text.find(step.formula.at("en")) == std::string::npos);
-        QVERIFY(text.find(isKey ? "compare 08-rule/attack --seeds 9 --rule" : "run 08-rule/attack --rule") !=
-                std::string::npos);
+        QVERIFY(text.find(isKey ? "grade 08-rule/attack homework" : "grade 08-rule/attack FILE") != std::string::npos);
     }
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the main window: its pages and menus, what it opens, and how it quits.
+#include "engine/compare/result/comparison_result.h"
 #include "engine/lessons/lesson_catalog.h"
 #include "tests/support/report_folders.h"
 #include "tests/ui/support/cut_off.h"
@@ -9,6 +10,8 @@
 #include "ui/common/recent_files.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/lab/lab_page.h"
+#include "ui/lab/session/examples.h"
+#include "ui/shell/window_sessions.h"
 
 #include <QScrollBar>
 
@@ -180,6 +183,20 @@ private Q_SLOTS:
         m_rig.lab().load(gossip::ScenarioDocument(scenario));
         user::click(window(), "Start");
         QTRY_VERIFY_WITH_TIMEOUT(message().contains("/no/such/images"), kPatienceMs);
+        window().setPage(MainWindow::Page::data);  // Another PC's request for a study does this.
+        QVERIFY(!user::visibleText(window()).contains("/no/such/images"));
+    }
+
+    void oneClickAsksWhetherARaceWasLuck()
+    {
+        m_rig.lab().load(*bundledScenario("playground")->with({"stop.seconds=0.5"}));
+        user::click(window(), "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(user::findIn<QPushButton>(window(), "Was it luck?"), kPatienceMs);
+        user::click(window(), "Was it luck?");
+        const CompareSession& compare = window().sessions().compare;
+        QTRY_VERIFY_WITH_TIMEOUT(compare.result() && compare.result()->isComplete, kPatienceMs);
+        QVERIFY(user::visibleText(window()).contains("GoSGD against Local only"));
+        QCOMPARE(compare.result()->plan.runs.size(), 20U);
     }
 
     void theDemoFillsTheScreenAndPausesTheLab()

@@ -36,15 +36,4 @@ inline void processPendingEvents()
     return QTest::qWaitFor([&] { return seen >= count; }, 60000);
 }
 
-/// Lets the shown runs go at full speed. RunSession::setPace() cannot do that for a race, which has its own pace.
-inline void endSlowMotion(LabSession& lab)
-{
-    constexpr double kPace = 1000.0;  // Without any pace, the clock of a stalled run would wait for the user.
-    for (const LabRunPtr& run : lab.history().shownRuns()) {
-        if (run->engine) {
-            run->engine->setPace(kPace);
-        }
-    }
-}
-
 }  // namespace gossip::ui

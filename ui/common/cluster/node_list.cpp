@@ -151,6 +151,8 @@ void NodeList::refresh()
     const std::vector<std::string> holdingUp = status.sitesHoldingUp();
     for (std::size_t i = 0; i < m_cards.size(); ++i) {
         refreshCard(m_cards[i], status.nodes[i], std::ranges::count(holdingUp, status.nodes[i].name) > 0);
+        // Only the leader, which comes first, knows how the others are.
+        m_cards[i].frame->setVisible(status.isLeader || status.isConnected || i == 0);
     }
 }
 

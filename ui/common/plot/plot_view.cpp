@@ -4,6 +4,7 @@
 #include "engine/report/report.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/plot/image_actions.h"
 #include "ui/common/theme/theme.h"
 
 #include <QHelpEvent>
@@ -108,6 +109,7 @@ PlotView::PlotView(QWidget* parent, Height height) : QWidget(parent), m_figure(r
     }
     setSizePolicy(policy);
     setMouseTracking(true);
+    addImageActions(*this);
     updateOnThemeChange(this);
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/lesson_chart.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/plot_layout/axis_steps.h"
@@ -45,29 +46,31 @@ report::Line solidCurveStyle(report::ColorRole color, double width, const QStrin
     return {.name = literalText(name), .colorRole = color, .points = {}, .width = width};
 }
 
-/// Returns a thin dashed line without points and without a name.
-report::Line dashedCurveStyle(report::ColorRole color)
+report::Line dashedCurveStyle(report::ColorRole color, const QString& name)
 {
-    return {.name = {}, .colorRole = color, .points = {}, .dashes = {3, 1.5}, .width = kMinorCurveWidth};
+    return {.name = literalText(name), .colorRole = color, .points = {}, .dashes = {3, 1.5}, .width = kMinorCurveWidth};
 }
 
 /// Returns the style of a line that the runs are compared with.
 report::Line referenceCurveStyle(const QString& name)
 {
-    report::Line style = dashedCurveStyle(report::ColorRole::ink);
-    style.name = literalText(name);
-    return style;
+    return dashedCurveStyle(report::ColorRole::ink, name);
+}
+
+QString curveNameOf(const LabRun& run)
+{
+    return RunTexts::numbered(run, RunTexts::shortName(run));
 }
 
 /// Returns the style of the selected run or its rival in a large chart.
 report::Line mainCurveStyle(const LabRun& run)
 {
-    return solidCurveStyle(run.color, kMainCurveWidth, RunTexts::shortName(run));
+    return solidCurveStyle(run.color, kMainCurveWidth, curveNameOf(run));
 }
 
 report::Line smallChartCurveStyle(const LabRun& run)
 {
-    return solidCurveStyle(run.color, kSmallChartCurveWidth);
+    return solidCurveStyle(run.color, kSmallChartCurveWidth, curveNameOf(run));
 }
 
 /// Returns the style of a run that is neither selected nor the rival of the selected run.
@@ -77,10 +80,7 @@ report::Line earlierRunStyle(const LabRun& run, bool isLabeled, bool isLesson)
     if (isLesson) {
         style = report::lessonStepLine(std::size_t(run.number - 1), run.color);
     }
-    style.name = {};
-    if (isLabeled) {
-        style.name = literalText(RunTexts::shortName(run));
-    }
+    style.name = literalText(curveNameOf(run));
     style.isBackground = !(isLabeled && isLesson);
     return style;
 }
@@ -225,7 +225,7 @@ report::LineFigure ChartContents::values() const
             // In a race, one curve of each run carries its name.
             QString name;
             if (!run->opponent.expired() && &curve == &run->curves().values.back()) {
-                name = RunTexts::shortName(*run);
+                name = curveNameOf(*run);
             }
             addCurve(figure, curve, solidCurveStyle(run->color, kHairlineWidth, name));
         }
@@ -242,8 +242,22 @@ report::LineFigure ChartContents::losses() const
 {
     report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::trainLoss, ChartSize::compact);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().testLoss, dashedCurveStyle(m_selected->color));
+        addCurve(figure, m_selected->curves().testLoss, dashedCurveStyle(m_selected->color, tr("test loss")));
         addCurve(figure, m_selected->curves().trainLoss, smallChartCurveStyle(*m_selected));
+    }
+    return figure;
+}
+
+report::LineFigure ChartContents::messages(std::uint64_t budget) const
+{
+    report::LineFigure figure = m_common;
+    report::Line& limit = figure.lines.emplace_back(referenceCurveStyle(tr("budget: %1").arg(budget)));
+    limit.points = {{0.0, double(budget)}, {*figure.x.maximum, double(budget)}};
+    if (m_selected) {
+        const SeriesBuffer& curve = m_selected->curves().messages;
+        const double sent = curve.newest().value_or(QPointF()).y();
+        const report::ColorRole color = sent > double(budget) ? report::ColorRole::failed : m_selected->color;
+        addCurve(figure, curve, solidCurveStyle(color, kMainCurveWidth, tr("sent: %1").arg(fixedText(sent, 0))));
     }
     return figure;
 }

@@ -23,6 +23,7 @@ public:
     [[nodiscard]] report::LineFigure values() const;  ///< Takes the place of the scores for workloads without data.
     [[nodiscard]] report::LineFigure losses() const;
     [[nodiscard]] report::LineFigure divergences() const;
+    [[nodiscard]] report::LineFigure messages(std::uint64_t budget) const;  ///< Of the selected run only.
     /// Returns one labeled line per run for a metric of lessonTimeSeriesAt(), and the formula for the selected run.
     [[nodiscard]] report::LineFigure timeSeries(report::Axis::Scale scale, const std::string& metric) const;
 

@@ -6,6 +6,7 @@
 #include "engine/run/metrics/primary_metric.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/plot/image_actions.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"
@@ -18,7 +19,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kCurveLabelWidth = 112;
+constexpr int kCurveLabelWidth = 136;
 
 QString mutedHtml(const QString& text)
 {
@@ -46,7 +47,7 @@ LabMoment chartedMoment(const LabRunPtr& run, std::optional<double> momentS)
     return momentS ? run->momentAt(*momentS) : run->latest();
 }
 
-/// Returns a 0 in the rival's color if all its workers hold the same model, which a logarithmic chart cannot show.
+/// Says if all workers of the rival hold the same model, which a logarithmic chart cannot show.
 QString rivalAtZeroHtml(const LabRunPtr& run)
 {
     if (!run) {
@@ -58,7 +59,7 @@ QString rivalAtZeroHtml(const LabRunPtr& run)
     if (!isAtZero) {
         return {};
     }
-    return QStringLiteral("<b style='color:%1'>0</b>").arg(runColorName(rival));
+    return QStringLiteral("<span style='color:%1'>%2</span>").arg(runColorName(rival), LabCharts::tr("(rival: 0)"));
 }
 
 /// Formats \p score in whole percent. Just below \p target, it gets a decimal, so that it is not rounded up to it.
@@ -77,7 +78,9 @@ QLabel* makeChartTitle(const QString& text, const QString& help)
 {
     auto* title = new QLabel(text);
     title->setTextFormat(Qt::RichText);
-    title->setToolTip(help);
+    if (!help.isEmpty()) {
+        title->setToolTip(QStringLiteral("<p>%1</p>").arg(help));  // Only rich text wraps.
+    }
     title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     return title;
 }
@@ -89,7 +92,9 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
       m_lab(lab),
       m_headline(makeChartTitle({}, tr("How well the models that the workers hold do on the test samples. The shaded "
                                        "band reaches from the worst worker to the best."))),
-      m_lossTitle(makeChartTitle({}, tr("The mean cross-entropy of the workers’ models. Lower is better."))),
+      m_lossTitle(makeChartTitle(
+          {}, tr("The mean cross-entropy of the workers’ models. Lower is better. Label smoothing, if it is on, "
+                 "softens the labels in training only, and so keeps the training loss above the test loss."))),
       m_divergenceTitle(makeChartTitle({}, tr("The consensus distance: how far the workers’ parameters are from their "
                                               "mean. Gossip pulls them together."))),
       m_observedTitle(makeChartTitle({}, {})),
@@ -124,6 +129,10 @@ LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
     for (const TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
         connect(chart, &TimeChart::timePicked, this, &LabCharts::timePicked);
     }
+    for (TimeChart* lower : {m_loss, m_divergence, m_observed}) {
+        lower->hideFaultLabels();
+    }
+    addImageActions(*this);  // The small charts need the titles and the names of the large one.
 }
 
 void LabCharts::refresh(std::optional<double> momentS)
@@ -133,7 +142,7 @@ void LabCharts::refresh(std::optional<double> momentS)
     const LabRunPtr& run = m_lab.history().selected();
     const LabMoment moment = chartedMoment(run, momentS);
     const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
-    m_headline->setText(headline(moment.scored.get()));
+    m_headline->setText(headline(moment));
     m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss, run) + mutedHtml(tr("- - test loss")));
     m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance, run) + rivalAtZeroHtml(run));
     m_lossPanel->setVisible(isTraining);
@@ -151,7 +160,7 @@ void LabCharts::refresh(std::optional<double> momentS)
 /// Returns the text for the main chart while it has no lines.
 QString LabCharts::invitation() const
 {
-    if (m_lab.history().selected() || m_lab.lesson().isActive()) {
+    if (m_lab.history().selected() || m_lab.control().isActive() || m_lab.lesson().isActive()) {
         return {};
     }
     if (m_lab.shownScenario().workload == Workload::training) {
@@ -163,18 +172,21 @@ QString LabCharts::invitation() const
 void LabCharts::refreshObserved(const ChartContents& contents)
 {
     const std::optional<report::Axis> axis = report::lessonTimeSeriesAxis(m_observedMetric);
-    const bool isShown = axis.has_value();
+    const bool isShown = axis || m_messageBudget;
     m_lowerRow->setVisible(!isShown);
     m_observedTitle->setVisible(isShown);
     m_observed->setVisible(isShown);
-    if (isShown) {
+    if (m_messageBudget) {
+        m_observed->setAccessibleName(tr("Messages sent"));
+        m_observed->setFigure(contents.messages(*m_messageBudget));
+    } else if (axis) {
         m_observed->setAccessibleName(engineText(axis->title));
-        m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
         m_observed->setFigure(contents.timeSeries(axis->scale, m_observedMetric));
     }
+    m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
 }
 
-QString LabCharts::headline(const Record* record) const
+QString LabCharts::headline(const LabMoment& moment) const
 {
     const Scenario& scenario = m_lab.shownScenario();
     if (scenario.workload != Workload::training) {
@@ -183,9 +195,11 @@ QString LabCharts::headline(const Record* record) const
     const Metric metric = scenario.evaluation.metric;
     QString value = QStringLiteral("&nbsp;");  // This keeps the height of the line before the first evaluation.
     QString note;
-    if (record != nullptr) {
+    if (const Record* record = moment.scored.get()) {
         value = headlineScoreText(scoreOf(record->metrics, metric), scenario.effectiveTargetAccuracy());
-        if (effectiveWorkerCount(scenario) != 1) {
+        if (moment.isOwnView) {
+            note = tr("this PC only");
+        } else if (effectiveWorkerCount(scenario) != 1) {
             const QString lowest = percentText(lowestLocalScore(record->metrics, metric), 0);
             note = tr("mean of the workers · lowest %1").arg(lowest);
         }

@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -15,6 +16,7 @@ namespace gossip::ui {
 class ChartContents;
 class LabSession;
 class TimeChart;
+struct LabMoment;
 
 /// The Lab's headline with the current score, and its three charts: accuracy, loss and parameter divergence.
 class LabCharts : public QWidget {
@@ -28,6 +30,8 @@ public:
     /// Names the metric that a lesson asks about; see LessonStep::charted. Unless it is empty or can be read from the
     /// accuracy, one chart of its time series in all runs replaces the two lower charts at the next refresh().
     void setObservedMetric(const std::string& metric) { m_observedMetric = metric; }
+    /// With a \p budget, that chart shows the messages sent instead.
+    void setMessageBudget(std::optional<std::uint64_t> budget) { m_messageBudget = budget; }
 
 Q_SIGNALS:
     void timePicked(std::optional<double> timeS);  ///< See TimeChart::timePicked().
@@ -35,7 +39,7 @@ Q_SIGNALS:
 private:
     void refreshObserved(const ChartContents& contents);
     [[nodiscard]] QString invitation() const;
-    [[nodiscard]] QString headline(const Record* record) const;
+    [[nodiscard]] QString headline(const LabMoment& moment) const;
 
     const LabSession& m_lab;
     QLabel* m_headline;
@@ -49,6 +53,7 @@ private:
     TimeChart* m_divergence;
     TimeChart* m_observed;
     std::string m_observedMetric;
+    std::optional<std::uint64_t> m_messageBudget;
 };
 
 }  // namespace gossip::ui

@@ -10,9 +10,12 @@
 #include <QGraphicsLayout>
 #include <QKeyEvent>
 #include <QLineSeries>
+#include <QTextDocument>
+#include <QToolTip>
 #include <QValueAxis>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace gossip::ui {
@@ -56,6 +59,7 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     setMinimumSize(120, 70);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setFocusPolicy(Qt::TabFocus);
+    viewport()->setMouseTracking(true);
     viewport()->setAcceptDrops(false);  // Otherwise the view would swallow files that are dropped on the window.
 }
 
@@ -106,6 +110,10 @@ void TimeChart::updateSeries()
         if (i < m_figure.lines.size()) {
             QPen pen = penOf(strokeOf(m_figure.lines[i]), pixelsPerPoint(), theme().dark);
             pen.setJoinStyle(Qt::BevelJoin);  // Round joins are slower.
+            if (m_figure.lines[i].dashes.empty()) {
+                // Qt Charts draws each segment of a solid line by itself, so flat ends would leave seams.
+                pen.setCapStyle(Qt::RoundCap);
+            }
             m_series[i]->setPen(pen);
             points = seriesPoints(m_figure.lines[i]);
         }
@@ -172,8 +180,8 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
 
 FaultLabels TimeChart::faultLabels() const
 {
-    static const report::LineFigure withoutFaults;  // The small charts share the labels of the large one.
-    const report::LineFigure& labeled = hasLabels() ? m_figure : withoutFaults;
+    static const report::LineFigure withoutFaults;
+    const report::LineFigure& labeled = m_labelsFaults ? m_figure : withoutFaults;
     const double widthInPoints = (viewport()->width() - scaled(kValueLabelWidth)) / pixelsPerPoint();
     return {labeled, widthInPoints, kWindowText};
 }
@@ -255,6 +263,29 @@ void TimeChart::drawLineLabel(QPainter& painter, const report::Line& line, doubl
     painter.drawText(place, Qt::AlignVCenter, name);
 }
 
+QString TimeChart::toolTipAt(const QPointF& position) const
+{
+    const report::Line* nearestLine = nullptr;
+    report::Point nearest;
+    double least = HUGE_VAL;
+    for (const report::Line& line : m_figure.lines) {
+        for (const report::Point& point : line.points) {
+            const double distance = QLineF(m_axes.at(point.x, point.y) * pixelsPerPoint(), position).length();
+            if (distance < least) {
+                nearestLine = &line;
+                nearest = point;
+                least = distance;
+            }
+        }
+    }
+    if (nearestLine == nullptr || !plotRect().contains(position)) {
+        return {};
+    }
+    const QString value =
+        tr("%1 at %2 s").arg(axisValueText(m_figure.y, nearest.y, 3, kWindowText), numberText(nearest.x));
+    return Qt::convertFromPlainText((engineText(nearestLine->name) + u'\n' + value).trimmed());
+}
+
 void TimeChart::mousePressEvent(QMouseEvent* event)
 {
     mouseMoveEvent(event);
@@ -265,6 +296,8 @@ void TimeChart::mouseMoveEvent(QMouseEvent* event)
     if (event->buttons().testFlag(Qt::LeftButton)) {
         const QRectF plot = plotRect();
         Q_EMIT timePicked(m_axes.x.high * std::clamp((event->position().x() - plot.left()) / plot.width(), 0.0, 1.0));
+    } else {
+        QToolTip::showText(event->globalPosition().toPoint(), toolTipAt(event->position()), this);
     }
 }
 

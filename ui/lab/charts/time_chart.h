@@ -22,8 +22,7 @@ QColor curveColor(report::ColorRole role);
 class TimeChart : public QChartView {
     Q_OBJECT
 public:
-    /// \param labelWidth  The room for the labels of lines and, if it is not 0, a row for those of faults. It is in
-    /// pixels at the default text size.
+    /// \param labelWidth  The room for the labels of lines, in pixels at the default text size.
     /// \param magnification  Enlarges texts and lines beyond the window's text size.
     TimeChart(const QString& name, int labelWidth, double magnification = 1.0, QWidget* parent = nullptr);
 
@@ -31,9 +30,12 @@ public:
     void setFigure(report::LineFigure figure, const QString& emptyText = {});
     /// Puts the names beside the plot instead of at the ends of their lines, where they could cover longer lines.
     void setLabelsBeside(bool isBeside) { m_hasLabelsBeside = isBeside; }
+    void hideFaultLabels() { m_labelsFaults = false; }  ///< For a chart below another that has them.
     [[nodiscard]] const report::LineFigure& figure() const { return m_figure; }
     /// Draws a vertical line at \p timeS, or removes it.
     void setCursorTime(std::optional<double> timeS);
+    /// Returns the name, the value and the time of the point nearest to \p position. It is empty outside the plot.
+    [[nodiscard]] QString toolTipAt(const QPointF& position) const;
 
 Q_SIGNALS:
     /// The user has pointed at a time by dragging or with the arrow keys, or has let go of it.
@@ -64,6 +66,7 @@ private:
 
     int m_labelWidth;
     bool m_hasLabelsBeside = false;
+    bool m_labelsFaults = true;
     double m_magnification;
     report::LineFigure m_figure;
     QString m_emptyText;

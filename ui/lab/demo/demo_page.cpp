@@ -4,6 +4,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/plot/image_actions.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
@@ -35,7 +36,7 @@ using DemoScene = DemoSession::Scene;
 constexpr int kDemoRefreshMs = 100;
 constexpr int kStoppedFactory = 2;
 constexpr double kDemoMagnification = 1.5;
-constexpr int kDemoLabelWidth = 125;
+constexpr int kDemoLabelWidth = 130;
 constexpr double kDemoLineWidth = 1.8;
 
 /// The pages of DemoPage::m_views, in the order in which they are added.
@@ -56,11 +57,11 @@ DemoView viewOfScene(DemoScene scene)
 /// Returns a figure without lines, with room for the time and the faults of \p run, which may be null.
 report::LineFigure liveFigure(const LabRunPtr& run)
 {
-    constexpr double kMinAxisS = 30.0;
+    constexpr double kMinAxisS = 16.0;  // A run of kDemoSteps takes a little less.
     double endS = kMinAxisS;
     std::vector<RunMark> marks;
     if (run) {
-        endS = std::max(kMinAxisS, ChartContents::axisEndAfter(run->latest().status.timeS));
+        endS = std::max({kMinAxisS, run->scenario.stop.seconds, run->latest().status.timeS});
         marks = RunTexts::marks(*run);
     }
     report::LineFigure figure = ChartContents::timeFigure(endS, marks);
@@ -174,7 +175,7 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
 
     addShortcuts();
     connect(m_result, &DemoResultView::ownDataRequested, this, &DemoPage::ownDataRequested);
-    connect(m_result, &DemoResultView::otherPcsRequested, this, &DemoPage::otherPcsRequested);
+    connect(m_result, &DemoResultView::raceRequested, this, [this] { m_demo.goTo(DemoScene::race); });
     connect(&m_demo, &DemoSession::changed, this, &DemoPage::showScene);
     connect(&m_demo, &DemoSession::failed, this, &DemoPage::failed);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &DemoPage::applyTheme);
@@ -242,6 +243,7 @@ QWidget* DemoPage::makeRunView()
     connect(new QShortcut(Qt::Key_R, m_again), &QShortcut::activated, m_again, &QPushButton::click);
     m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_chart->setFocusPolicy(Qt::NoFocus);
+    addImageActions(*m_chart);
     m_disconnect = makeFaultButton(LabFault::disconnect, kDemoCutWorker);
     m_crash = makeFaultButton(LabFault::crash, kStoppedFactory);
     auto* buttons = new QHBoxLayout;
@@ -304,7 +306,7 @@ QLayout* DemoPage::makeFooter()
     auto* row = new QHBoxLayout;
     row->setSpacing(10);
     for (const QString& name :
-         {tr("The problem"), tr("Alone"), tr("Together"), tr("Break it"), tr("Race"), tr("The result")}) {
+         {tr("The problem"), tr("Alone"), tr("Together"), tr("Break it"), tr("The result"), tr("Race")}) {
         const int index = int(m_scenes->buttons().size());
         auto* tab = new QPushButton(QStringLiteral("%1 %2").arg(index + 1).arg(name));
         setRole(tab, "pageTab");
@@ -321,10 +323,13 @@ QLayout* DemoPage::makeFooter()
     return row;
 }
 
-/// Goes forward by a number of scenes, or back if it is negative.
+/// Goes forward by a number of scenes, or back if it is negative. It never leads into the optional race.
 void DemoPage::advance(int scenes)
 {
-    m_demo.goTo(DemoScene(std::clamp(int(m_demo.scene()) + scenes, 0, int(DemoScene::result))));
+    const int next = int(m_demo.scene()) + scenes;
+    if (next >= 0 && next <= int(DemoScene::result)) {
+        m_demo.goTo(DemoScene(next));
+    }
 }
 
 void DemoPage::applyTheme()
@@ -347,8 +352,8 @@ void DemoPage::showScene()
 {
     const DemoScene scene = m_demo.scene();
     m_views->setCurrentIndex(viewOfScene(scene));
-    // The pages of m_subjects are in the order of their scenes.
-    m_subjects->setCurrentIndex(int(scene) - int(DemoScene::alone));
+    // The maps are in the order of their scenes, and the race's cards follow them.
+    m_subjects->setCurrentIndex(std::min(int(scene) - int(DemoScene::alone), int(m_maps.size())));
     m_timeline->setVisible(scene == DemoScene::breakIt);
     m_raceCounts->setVisible(scene == DemoScene::race);
     m_conditions->setVisible(scene == DemoScene::race);
@@ -358,7 +363,7 @@ void DemoPage::showScene()
     m_again->setVisible(scene >= DemoScene::breakIt);
     m_scenes->button(int(scene))->setChecked(true);
     m_back->setEnabled(scene != DemoScene::problem);
-    m_next->setEnabled(scene != DemoScene::result);
+    m_next->setEnabled(scene < DemoScene::result);
 
     const SceneTexts texts = sceneTexts();
     m_headline->setText(texts.headline);
@@ -387,6 +392,9 @@ void DemoPage::showMeasuredRaces()
 void DemoPage::refreshFromRuns()
 {
     const DemoScene scene = m_demo.scene();
+    if (scene == DemoScene::result && !m_demo.ending()) {
+        m_explanation->setText(sceneTexts().explanation);
+    }
     if (viewOfScene(scene) != kRunView) {
         return;
     }
@@ -428,12 +436,20 @@ QString DemoPage::faultSentence()
 {
     const LabRunPtr& run = m_demo.lab(DemoRun::broken).history().selected();
     if (!run || run->faults().empty()) {
-        return tr("One of them is about to lose its link.");
+        return tr("The factories start again, and one of them will lose its link.");
     }
-    if (hasFaults(run->latest().status)) {
-        return tr("No factory waits: each block below is one step. But they cannot share what the missing one knows.");
+    const bool isSomeoneMissing = hasFaults(run->latest().status);
+    const std::optional<QPointF> lowest = run->curves().lowestScore.newest();
+    if (run->summary && lowest) {
+        const QString sentence =
+            isSomeoneMissing ? tr("Not all came back. The weakest running factory ends with %1 correct answers.")
+                             : tr("All are back. The weakest factory ends with %1 correct answers.");
+        return sentence.arg(percentText(lowest->y() / 100.0, 0));
     }
-    return tr("All are back, and catch up on what the others have learned.");
+    if (isSomeoneMissing) {
+        return tr("No factory waits, but while they are apart, they can forget each other’s defects.");
+    }
+    return tr("All are back, and learn from each other again.");
 }
 
 QString DemoPage::liveRaceSentence()
@@ -456,20 +472,34 @@ QString DemoPage::liveRaceSentence()
         return tr("Live: a race with a fresh seed, which gossip may lose.");
     }
     if (raceFinishS(gossipRun) < raceFinishS(rivalRun)) {
-        return tr("Live: gossip won this race. Another may go the other way.");
+        return tr("Live: gossip was first in this race. Another may go the other way.");
     }
     if (raceFinishS(gossipRun) > raceFinishS(rivalRun)) {
-        return tr("Live: gossip lost this race. Another may go the other way.");
+        return tr("Live: gossip was second in this race. Another may go the other way.");
     }
     return tr("Live: this race was a tie.");
 }
 
-QString DemoPage::localTrainingSentence() const
+DemoPage::SceneTexts DemoPage::aloneTexts() const
 {
-    if (m_demo.errors(DemoRun::alone)) {
-        return tr("More training would not help. The scores count many images; the cards show five examples.");
+    if (const std::optional<DemoOutcome>& outcome = m_demo.outcome(DemoRun::alone)) {
+        return {
+            tr("Alone, the factories take %1 of the defects for good parts.").arg(compactPercentText(outcome->missed)),
+            tr("A red cross is a wrong answer: a missed defect, or a defect of the wrong kind.")};
     }
-    return tr("Three models are training on this PC right now. A red cross is a wrong answer.");
+    return {tr("Alone, each factory learns only from its own images."),
+            tr("Three models are training on this PC right now. A red cross is a wrong answer.")};
+}
+
+DemoPage::SceneTexts DemoPage::togetherTexts() const
+{
+    const QString explanation =
+        tr("Each tells the others what its model has just learned. This variant is called update gossip.");
+    if (const std::optional<DemoOutcome>& outcome = m_demo.outcome(DemoRun::together)) {
+        return {tr("With gossip, they take %1 of the defects for good parts.").arg(compactPercentText(outcome->missed)),
+                explanation};
+    }
+    return {tr("With gossip, the factories learn from each other."), explanation};
 }
 
 DemoPage::SceneTexts DemoPage::sceneTexts()
@@ -479,20 +509,22 @@ DemoPage::SceneTexts DemoPage::sceneTexts()
         return {tr("Each factory has seen only its own kinds of defect."),
                 tr("Next month, any kind may turn up anywhere. The images may not leave their factory.")};
     case DemoScene::alone:
-        return {tr("Alone, each factory misses the defects that it has never seen."), localTrainingSentence()};
+        return aloneTexts();
     case DemoScene::together:
-        return {tr("Together, each factory recognizes defects that it has never seen."),
-                tr("They start again with update gossip: each tells all others what it has just learned. There is no "
-                   "server.")};
+        return togetherTexts();
     case DemoScene::breakIt:
-        return {tr("A new start: a broken link sets them back, but they go on and catch up."), faultSentence()};
+        return {tr("What happens when a link breaks?"), faultSentence()};
     case DemoScene::race:
         return {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))};
     case DemoScene::result:
         break;
     }
-    const report::DemoSummary summary = m_demo.summary();
-    return {engineText(summary.headline), engineText(summary.explanation)};
+    if (const std::optional<report::DemoEnding> ending = m_demo.ending()) {
+        return {engineText(ending->headline), engineText(ending->explanation)};
+    }
+    const LabRunPtr& run = m_demo.lab(DemoRun::together).history().selected();
+    const double done = run ? double(run->latest().status.steps) / kDemoSteps : 0.0;
+    return {tr("The factories are still training…"), percentText(done, 0)};
 }
 
 /// Returns the accuracy over time of the runs that the current scene is about.

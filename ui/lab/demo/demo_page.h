@@ -36,9 +36,8 @@ public:
     [[nodiscard]] DemoSession& session() { return m_demo; }
 
 Q_SIGNALS:
-    void left();               ///< The demo is over, and the page should be removed.
-    void ownDataRequested();   ///< Like left(), but the page "Your data" should follow.
-    void otherPcsRequested();  ///< Like left(), but the page "Other PCs" should follow.
+    void left();              ///< The demo is over, and the page should be removed.
+    void ownDataRequested();  ///< Like left(), but the page "Your data" should follow.
     void failed(const QString& message);
 
 private:
@@ -54,7 +53,8 @@ private:
     QPushButton* makeFaultButton(LabFault fault, int worker);
     void toggleFault(LabFault fault, int worker);
     [[nodiscard]] SceneTexts sceneTexts();
-    [[nodiscard]] QString localTrainingSentence() const;
+    [[nodiscard]] SceneTexts aloneTexts() const;
+    [[nodiscard]] SceneTexts togetherTexts() const;
     [[nodiscard]] QString faultSentence();
     [[nodiscard]] QString liveRaceSentence();
     [[nodiscard]] report::LineFigure trainingFigure();

@@ -21,11 +21,13 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
     std::vector<LabSession*> sessions = {&m_race};
     for (const DemoRun run : {DemoRun::alone, DemoRun::together, DemoRun::broken}) {
         m_sceneRuns.try_emplace(run, loader);
-        LabSession* session = &lab(run);
-        sessions.push_back(session);
-        connect(session, &LabSession::updated, this, [this, run] { onProgress(run); });
-        connect(session, &LabSession::runEnded, this, [this, run] { onProgress(run); });
+        sessions.push_back(&lab(run));
     }
+    for (const DemoRun run : {DemoRun::alone, DemoRun::together}) {
+        connect(&lab(run), &LabSession::runEnded, this,
+                [this, run](const LabRunPtr& ended) { testModels(run, *ended); });
+    }
+    connect(&lab(DemoRun::broken), &LabSession::updated, this, &DemoSession::pauseBrokenRunUnlessShown);
     for (LabSession* session : sessions) {
         session->control().setRunsTemporary(true);
         connect(&session->control(), &RunSession::failed, this, &DemoSession::failed);
@@ -37,7 +39,7 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
 void DemoSession::goTo(Scene wanted)
 {
     const Scene previous = std::exchange(m_scene, wanted);
-    // The last scene reports the errors of the first two runs, even if the presenter has skipped their scenes.
+    // The result compares the first two runs, even if the presenter has skipped their scenes.
     if (wanted >= Scene::alone) {
         startOnce(DemoRun::alone);
     }
@@ -82,14 +84,17 @@ void DemoSession::setLoss(bool hasLoss)
     start(m_race, races().typicalRace);
 }
 
-report::DemoSummary DemoSession::summary() const
+std::optional<report::DemoEnding> DemoSession::ending() const
 {
-    return report::demoSummary(m_races, errors(DemoRun::alone), errors(DemoRun::together));
+    if (!outcome(DemoRun::alone) || !outcome(DemoRun::together)) {
+        return std::nullopt;
+    }
+    return report::demoEnding(*outcome(DemoRun::alone), *outcome(DemoRun::together));
 }
 
 void DemoSession::saveHandout(const QString& path)
 {
-    m_saving.start([this, path, handout = report::demoHandout(summary(), m_races.withLoss),
+    m_saving.start([this, path, handout = report::demoHandout(*ending(), m_races),
                     language = Language::current().toStdString()]() -> BackgroundJob::Completion {
         return [this, path, written = writeReport(handout, path.toStdString(), language)] {
             if (written) {
@@ -123,38 +128,30 @@ void DemoSession::start(LabSession& session, const Result<ScenarioDocument>& sce
     Q_EMIT changed();
 }
 
-void DemoSession::onProgress(DemoRun run)
+void DemoSession::pauseBrokenRunUnlessShown()
 {
-    SceneRun& sceneRun = m_sceneRuns.at(run);
-    const bool needsErrors = !sceneRun.errors && run != DemoRun::broken;
-    if (needsErrors) {
-        measureErrorsWhenDue(sceneRun);
-        return;
-    }
-    // With nothing left to measure, a run trains only while it is shown.
-    if (&sceneRun.lab == &shownLab()) {
-        sceneRun.lab.control().resume();
+    RunSession& control = lab(DemoRun::broken).control();
+    if (m_scene == Scene::breakIt) {
+        control.resume();
     } else {
-        sceneRun.lab.control().pause();
+        control.pause();
     }
 }
 
-void DemoSession::measureErrorsWhenDue(SceneRun& sceneRun)
+void DemoSession::testModels(DemoRun run, const LabRun& ended)
 {
-    const LabRunPtr run = sceneRun.lab.history().selected();
-    if (run->latest().status.steps < kDemoSteps || sceneRun.testing.isBusy()) {
-        return;
-    }
-    sceneRun.testing.start([this, &sceneRun, engine = run->engine]() -> BackgroundJob::Completion {
-        return [this, &sceneRun, tested = demoErrors(*engine)] {
-            if (tested) {
-                sceneRun.errors = *tested;
-                Q_EMIT changed();
-            } else {
-                Q_EMIT failed(engineText(tested.error()));
-            }
-        };
-    });
+    SceneRun& sceneRun = m_sceneRuns.at(run);
+    sceneRun.testing.start(
+        [this, &sceneRun, engine = ended.engine, data = ended.dataset]() -> BackgroundJob::Completion {
+            return [this, &sceneRun, tested = demoOutcome(*engine, data)] {
+                if (tested) {
+                    sceneRun.outcome = *tested;
+                    Q_EMIT changed();
+                } else {
+                    Q_EMIT failed(engineText(tested.error()));
+                }
+            };
+        });
 }
 
 }  // namespace gossip::ui

@@ -18,7 +18,8 @@ namespace gossip::ui {
 class DemoSession : public QObject {
     Q_OBJECT
 public:
-    enum class Scene { problem, alone, together, breakIt, race, result };
+    /// The story ends with the result. The race is for an audience that asks for more.
+    enum class Scene { problem, alone, together, breakIt, result, race };
 
     DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories, DemoRaces races, QObject* parent = nullptr);
 
@@ -26,8 +27,8 @@ public:
     void goTo(Scene wanted);
     [[nodiscard]] LabSession& lab(DemoRun run) { return m_sceneRuns.at(run).lab; }
     [[nodiscard]] LabSession& shownLab();  ///< Returns the session of the scene's run or race.
-    /// Returns the error rates of \p run after kDemoSteps, once they are known. The broken run has none.
-    [[nodiscard]] std::optional<DemoErrors> errors(DemoRun run) const { return m_sceneRuns.at(run).errors; }
+    /// Returns what \p run has achieved, once it has ended and been tested. The broken run is not tested.
+    [[nodiscard]] const std::optional<DemoOutcome>& outcome(DemoRun run) const { return m_sceneRuns.at(run).outcome; }
     /// Starts the broken run or the race again with a fresh seed, so that the audience sees how much chance matters.
     void runAgain();
 
@@ -36,12 +37,13 @@ public:
     [[nodiscard]] bool hasLoss() const { return m_hasLoss; }
     void setLoss(bool hasLoss);  ///< Chooses the network, and starts its typical race.
 
-    [[nodiscard]] report::DemoSummary summary() const;
-    /// Saves summary() as a PDF, in the background.
+    [[nodiscard]] std::optional<report::DemoEnding> ending() const;  ///< Nullopt until both outcomes are known.
+    [[nodiscard]] report::Section limits() const { return report::gossipLimits(m_races); }
+    /// Saves the handout as a PDF, in the background. It requires an ending().
     void saveHandout(const QString& path);
 
 Q_SIGNALS:
-    void changed();                                ///< The scene, its run, races() or errors() have changed.
+    void changed();                                ///< The scene, its run, races() or outcome() have changed.
     void failed(const QString& message);           ///< The demo cannot go on.
     void handoutFinished(const QString& message);  ///< Says where the handout is, or why it could not be saved.
 
@@ -51,13 +53,13 @@ private:
         explicit SceneRun(DatasetLoader& loader) : lab(loader) {}
         LabSession lab;
         bool hasStarted = false;
-        std::optional<DemoErrors> errors;
+        std::optional<DemoOutcome> outcome;
         BackgroundJob testing;
     };
     void start(LabSession& session, const Result<ScenarioDocument>& scenario);
     void startOnce(DemoRun run);
-    void onProgress(DemoRun run);
-    void measureErrorsWhenDue(SceneRun& sceneRun);
+    void pauseBrokenRunUnlessShown();
+    void testModels(DemoRun run, const LabRun& ended);
 
     ScenarioDocument m_scenario;
     DemoRaces m_races;

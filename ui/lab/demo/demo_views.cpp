@@ -11,7 +11,7 @@
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/charts/timeline.h"
 #include "ui/lab/session/run_texts.h"
-#include "ui/report/study_layout.h"
+#include "ui/report/miss_rate_cards.h"
 
 #include <QDir>
 #include <QGridLayout>
@@ -41,37 +41,54 @@ QString demoLine(const QString& text, double size, const QColor& color = theme()
         .arg(QString::number(Px(size).rounded()), color.name(), QString::number(weight), text);
 }
 
-/// Returns one of the two lists of the last scene as rich text.
-QString demoListHtml(const report::DemoSummary::List& list, const QColor& titleColor)
+QString limitsHtml(const report::Section& limits)
 {
-    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 6);
-    QString text = demoLine(engineText(list.title), 24, titleColor);
-    for (const report::DemoSummary::Item& item : list.items) {
-        text += spacer + demoLine(engineText(item.heading), 19, theme().ink) + demoLine(engineText(item.text), 16);
+    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 14);
+    QString text = demoLine(engineText(limits.title), 26, theme().slowText);
+    for (const report::Block& block : limits.blocks) {
+        const std::vector<LocalizedText>& item = std::get<report::Paragraph>(block).sentences;
+        text += spacer + demoLine(engineText(item.front()), 22, theme().ink) + demoLine(engineText(item.back()), 19);
     }
     return text;
 }
 
-/// Shows the reports' drawing of how gossip works, as large as it fits.
-class GossipDrawingView : public QWidget {
+/// Puts the cards into words, for a screen reader.
+QString missRateCardsText(const report::MissRateCards& cards)
+{
+    QStringList parts;
+    for (const report::MissRateCards::Card* card : {&cards.alone, &cards.together}) {
+        parts << engineText(card->title) << engineText(card->missRate) << engineText(cards.rateCaption);
+        for (const report::MissRateCards::Example& example : card->examples) {
+            parts << engineText(example.answer);
+        }
+    }
+    return parts.join(u'\n');
+}
+
+/// Shows the handout's two cards, as large as they fit.
+class MissRateCardsView : public QWidget {
 public:
-    explicit GossipDrawingView(report::GossipDrawing drawing) : m_drawing(std::move(drawing)) {}
+    explicit MissRateCardsView(const DemoSession& demo) : m_demo(demo) {}
 
 protected:
     void paintEvent(QPaintEvent*) override
     {
-        constexpr double kWidthInPoints = 350.0;
-        const LayoutItem item = layoutGossipDrawing(m_drawing, m_language);
-        const double scale = std::min(width() / kWidthInPoints, height() / item.height);
+        constexpr double kMinWidthInPoints = 480.0;
+        const std::optional<report::DemoEnding> ending = m_demo.ending();
+        if (!ending) {
+            return;
+        }
+        const LayoutItem item = layoutMissRateCards(ending->cards, m_language);
+        const double scale = std::min(width() / kMinWidthInPoints, height() / item.height);
         QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
         painter.scale(scale / kUnitsPerPoint, scale / kUnitsPerPoint);
         Canvas canvas(painter, theme().dark);
         item.draw({QPointF(), QSizeF(size()) / scale}, canvas);
     }
 
 private:
-    report::GossipDrawing m_drawing;
+    const DemoSession& m_demo;
     ReportLanguage m_language{Language::current().toStdString()};
 };
 
@@ -107,11 +124,13 @@ void RaceCard::showRun(const LabRunPtr& run)
         return demoLine(value, 30, color) + demoLine(caption, 15);
     };
     const std::string& protocol = run->scenario.protocol.id;
+    QString name = RunTexts::protocolName(protocol);
     QString explanation = tr("Waits for the others (gray), until a timeout ends the wait.");
     if (isGossip(protocol)) {
+        name = tr("Gossip");
         explanation = tr("Never waits. Each block is one step of training.");
     }
-    m_title->setText(demoLine(RunTexts::protocolName(protocol), 21, color) + demoLine(explanation, 15));
+    m_title->setText(demoLine(name, 21, color) + demoLine(explanation, 15));
     m_timeline->setRuns({run});
 
     if (const std::optional<Transfer> needed = run->toTarget()) {
@@ -134,51 +153,74 @@ void RaceCard::showRun(const LabRunPtr& run)
 DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
     : QWidget(parent),
       m_demo(demo),
-      m_save(new QPushButton(tr("Save as a handout…")))
+      m_cards(new MissRateCardsView(demo)),
+      m_limits(makeDemoLabel()),
+      m_showLimits(new QPushButton),
+      m_save(new QPushButton(tr("Save the handout…")))
+{
+    auto* costs = new QHBoxLayout;
+    costs->setContentsMargins(28, 0, 0, 16);
+    for (QLabel*& cost : m_costs) {
+        cost = makeDemoLabel();
+        costs->addWidget(cost, 1);
+    }
+    m_limits->setContentsMargins(28, 20, 0, 0);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(14);
+    column->addWidget(m_cards, 1);
+    column->addWidget(m_limits, 1);
+    column->addLayout(costs);
+    column->addLayout(makeButtons());
+}
+
+QLayout* DemoResultView::makeButtons()
 {
     auto* ownData = new QPushButton(tr("Try your own images"));
-    auto* otherPcs = new QPushButton(tr("Invite other PCs"));
+    auto* race = new QPushButton(tr("Race it against other methods"));
     auto* saved = new QLabel;
     saved->setTextFormat(Qt::PlainText);
     saved->setWordWrap(true);
+    saved->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setRole(ownData, "primary");
+    setRole(m_showLimits, "link");
+    setRole(race, "link");
+    m_showLimits->setCheckable(true);
     connect(ownData, &QPushButton::clicked, this, &DemoResultView::ownDataRequested);
-    connect(otherPcs, &QPushButton::clicked, this, &DemoResultView::otherPcsRequested);
     connect(m_save, &QPushButton::clicked, this, &DemoResultView::saveHandout);
-    connect(&demo, &DemoSession::handoutFinished, saved, &QLabel::setText);
-    auto* left = new QGridLayout;
-    left->setSpacing(12);
-    left->addWidget(new GossipDrawingView(demo.summary().drawing), 0, 0, 1, 2);
-    left->addWidget(saved, 1, 0, 1, 2);
-    left->addWidget(ownData, 2, 0, 1, 2);
-    left->addWidget(otherPcs, 3, 0);
-    left->addWidget(m_save, 3, 1);
-    left->setRowStretch(0, 1);
-    auto* right = new QVBoxLayout;
-    right->setSpacing(12);
-    for (QLabel*& list : m_lists) {
-        auto* card = new QFrame;
-        setRole(card, "panel");
-        list = makeDemoLabel();
-        list->setAlignment(Qt::AlignVCenter);
-        auto* cardLayout = new QGridLayout(card);
-        cardLayout->addWidget(list);
-        cardLayout->setContentsMargins(24, 8, 24, 8);
-        right->addWidget(card);
-    }
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins({});
-    row->setSpacing(28);
-    row->addLayout(left, 2);
-    row->addLayout(right, 3);
+    connect(m_showLimits, &QPushButton::toggled, this, &DemoResultView::refresh);
+    connect(race, &QPushButton::clicked, this, &DemoResultView::raceRequested);
+    connect(&m_demo, &DemoSession::handoutFinished, saved, &QLabel::setText);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(12);
+    row->addWidget(ownData);
+    row->addWidget(m_save);
+    row->addWidget(saved, 1);
+    row->addWidget(m_showLimits);
+    row->addWidget(race);
+    return row;
 }
 
 void DemoResultView::refresh()
 {
-    const report::DemoSummary summary = m_demo.summary();
-    m_lists[0]->setText(demoListHtml(summary.lists[0], theme().primary));
-    m_lists[1]->setText(demoListHtml(summary.lists[1], theme().slowText));
-    m_save->setEnabled(m_demo.errors(DemoRun::alone) && m_demo.errors(DemoRun::together));
+    const bool showsLimits = m_showLimits->isChecked();
+    const report::Section limits = m_demo.limits();
+    m_showLimits->setText(showsLimits ? tr("Back to the result") : engineText(limits.title));
+    m_limits->setText(limitsHtml(limits));
+    m_limits->setVisible(showsLimits);
+    m_cards->setVisible(!showsLimits);
+
+    const std::optional<report::DemoEnding> ending = m_demo.ending();
+    m_save->setEnabled(ending.has_value());
+    if (!ending) {
+        return;
+    }
+    m_cards->setAccessibleName(missRateCardsText(ending->cards));
+    m_cards->update();
+    for (std::size_t i = 0; i < m_costs.size(); ++i) {
+        const report::MetricGroup::Item& cost = ending->costs.items[i];
+        m_costs[i]->setText(demoLine(engineText(cost.value), 38, theme().ink) + demoLine(engineText(cost.name), 18));
+    }
 }
 
 void DemoResultView::saveHandout()

@@ -30,7 +30,7 @@ private:
     QLabel* m_accuracy;
 };
 
-/// The demo's last scene: three PCs, what gossip is and is not for, and what to do next.
+/// The demo's ending: what gossip has gained and cost, when it does not help, and what to do next.
 class DemoResultView : public QWidget {
     Q_OBJECT
 public:
@@ -41,13 +41,17 @@ public:
 
 Q_SIGNALS:
     void ownDataRequested();
-    void otherPcsRequested();
+    void raceRequested();
 
 private:
+    QLayout* makeButtons();
     void saveHandout();
 
     DemoSession& m_demo;
-    std::array<QLabel*, 2> m_lists = {};  ///< What gossip is for, and what it is not for.
+    QWidget* m_cards;
+    QLabel* m_limits;  ///< Takes the place of the cards while m_showLimits is checked.
+    std::array<QLabel*, 3> m_costs = {};
+    QPushButton* m_showLimits;
     QPushButton* m_save;
 };
 

@@ -165,7 +165,7 @@ std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
     }
     QMessageBox box(QMessageBox::Question, tr("Export the model"), engineText(describeLoss(*run.summary->beforeLoss)),
                     QMessageBox::NoButton, m_window);
-    const QPushButton* earlier = box.addButton(tr("Model from before the loss"), QMessageBox::AcceptRole);
+    const QPushButton* earlier = box.addButton(tr("Model from before the failure"), QMessageBox::AcceptRole);
     const QPushButton* last = box.addButton(tr("Final model"), QMessageBox::AcceptRole);
     box.addButton(tr("Cancel"), QMessageBox::RejectRole);
     box.exec();

@@ -330,6 +330,20 @@ std::vector<QRectF> boundaryCardPlaces(int workers, bool hasServer, MapGraph gra
     return places;
 }
 
+/// Returns a square around \p center that keeps clear of \p cards, and is no larger than they are.
+QRectF freeSquareAmid(const std::vector<QRectF>& cards, const QPointF& center)
+{
+    constexpr double kMargin = 8.0;
+    constexpr double kMinSide = 60.0;
+    double side = cards.front().width();
+    for (const QRectF& card : cards) {
+        const double besideIt = std::abs(card.center().x() - center.x()) - card.width() / 2.0;
+        const double aboveIt = std::abs(card.center().y() - center.y()) - card.height() / 2.0;
+        side = std::min(side, 2.0 * (std::max(besideIt, aboveIt) - kMargin));
+    }
+    return side < kMinSide ? QRectF() : centeredAt(center, {side, side});
+}
+
 }  // namespace
 
 MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRectF& bounds, double nameHeight)
@@ -339,7 +353,8 @@ MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRec
     const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
     const MapGraph graph = mapGraphOf(scenario, hasServer, shape);
     if (shape == Shape::boundaryCard) {
-        return {.shape = shape, .replicas = boundaryCardPlaces(workers, hasServer, graph, bounds)};
+        const std::vector<QRectF> cards = boundaryCardPlaces(workers, hasServer, graph, bounds);
+        return {.shape = shape, .replicas = cards, .freeCenter = freeSquareAmid(cards, bounds.center())};
     }
 
     // In a classroom, each student looks for the name of their own PC. A grid has room for more names than a ring.

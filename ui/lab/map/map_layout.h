@@ -27,6 +27,7 @@ struct MapLayout {
     Shape shape = Shape::circle;   ///< Of the workers.
     std::vector<QRectF> replicas;  ///< The workers, followed by the server.
     double nameHeight = 0.0;       ///< The room for a name below each circle, which is 0 if there are too many.
+    QRectF freeCenter = {};        ///< A square amid the playground's cards. It is empty if they leave too little room.
 };
 
 /// Arranges up to six image cards in rows, and up to 24 other workers in a ring, a star or two sites. A torus and

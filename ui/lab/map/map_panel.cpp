@@ -142,7 +142,7 @@ QString MapPanel::caption(std::optional<double> momentS) const
         return playgroundCaption();
     }
     const LabRunPtr& run = m_lab.history().selected();
-    if (run && run->latest().scored) {
+    if (run && run->latest().scored && run->scenario.clock != Clock::distributed) {
         const Record& record = *run->latest().scored;
         const auto tested =
             std::ranges::count_if(record.workers, [](const WorkerRow& row) { return row.testAccuracy.has_value(); });

@@ -60,9 +60,7 @@ bool suitsClassImages(const Scenario& scenario, const Dataset& dataset)
     constexpr std::size_t kMaxClassImages = 10;
     const PartitionKind kind = scenario.dataset.partition.kind;
     const bool isDividedByClass = kind == PartitionKind::groups || kind == PartitionKind::labels;
-    // With IID data, all cards look alike. Digits still say at a glance what is being learned.
-    const bool isIidDigits = kind == PartitionKind::iid && scenario.dataset.id == "digits";
-    return (isDividedByClass || isIidDigits) && dataset.classNames.size() <= kMaxClassImages;
+    return isDividedByClass && dataset.classNames.size() <= kMaxClassImages;
 }
 
 /// Returns the first test image of each class, by label.
@@ -167,6 +165,20 @@ void paintClassImages(QPainter& painter, const QRectF& area, const std::vector<s
             tile.translate(side, 0.0);
         }
     }
+}
+
+/// Writes the digits of which \p counts has samples. Their images of 8 × 8 pixels cannot be read on a card.
+void paintHeldDigits(QPainter& painter, const QRectF& area, const std::vector<std::uint32_t>& counts)
+{
+    QStringList digits;
+    for (std::size_t digit = 0; digit < counts.size(); ++digit) {
+        if (counts[digit] > 0) {
+            digits << QString::number(digit);
+        }
+    }
+    painter.setFont(unscaledFont(digits.size() > 6 ? 11 : 15));
+    painter.setPen(theme().ink);
+    painter.drawText(area, Qt::AlignCenter | Qt::TextWordWrap, digits.join(u' '));
 }
 
 /// Makes a card of \p unscaledSize that is drawn at the origin fill \p place.
@@ -306,6 +318,9 @@ ReplicaPainter::Appearance ReplicaPainter::appearanceOf(int replica, const LabMo
     if (appearance.isDown) {
         const bool hasDiverged = index < status.workers.size() && status.workers[index].state == WorkerState::diverged;
         appearance.fault = workerStateText(hasDiverged ? WorkerState::diverged : WorkerState::crashed);
+        if (isOutOfContact(m_scenario, status, replica)) {
+            appearance.fault = tr("no contact");
+        }
         appearance.faultColor = theme().failedText;
         return appearance;
     }
@@ -348,6 +363,13 @@ BoundaryCards::Card ReplicaPainter::boundaryCard(int worker, const Appearance& a
             .isDown = appearance.isDown};
 }
 
+void ReplicaPainter::paintBackdrop(QPainter& painter, const MapLayout& layout) const
+{
+    if (m_boundaries && !layout.freeCenter.isEmpty()) {
+        m_boundaries->paintWholePattern(painter, layout.freeCenter.toRect());
+    }
+}
+
 void ReplicaPainter::paintEnlarged(QPainter& painter, const std::array<QRect, 2>& places, int worker,
                                    const LabMoment* moment) const
 {
@@ -386,6 +408,9 @@ void ReplicaPainter::paintImageCard(QPainter& painter, int worker, const Appeara
     painter.setFont(unscaledFont(11, !appearance.isHealthy()));
     painter.setPen(appearance.captionColor());
     drawElided(painter, QRectF(kCardPadding, 31.0, heading.width(), 17.0), Qt::AlignVCenter, subtitle);
+    if (m_isLoading) {
+        painter.drawText(QRectF({}, MapLayout::kImageCardSize), Qt::AlignCenter, tr("Preparing…"));
+    }
 
     if (appearance.isDown) {
         painter.setOpacity(kDownCardOpacity);
@@ -418,6 +443,7 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Appeara
     drawElided(painter, heading.adjusted(0.0, 0.0, -numberWidth, 0.0), Qt::AlignVCenter,
                workerText(m_scenario, worker));
     if (m_isLoading) {
+        painter.drawText(card.adjusted(0.0, heading.height(), 0.0, 0.0), Qt::AlignCenter, tr("Preparing…"));
         return;
     }
 
@@ -428,6 +454,8 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Appeara
     const QRectF area = card.adjusted(5.0, 27.0, -5.0, -5.0);
     if (m_classImages.empty()) {
         paintClassBars(painter, area, counts);
+    } else if (m_scenario.dataset.id == "digits") {
+        paintHeldDigits(painter, area, counts);
     } else {
         paintClassImages(painter, area, counts, m_classImages);
     }
@@ -534,7 +562,7 @@ void ReplicaPainter::paintCircleName(QPainter& painter, const QRectF& place, dou
     if (nameHeight > 0.0) {
         QString caption = workerText(m_scenario, worker);
         if (!appearance.isHealthy()) {
-            caption += u' ' + appearance.fault;
+            caption = tr("%1: %2").arg(caption, appearance.fault);
         }
         const QRectF below(place.left() - place.width() / 3.0, place.bottom(), place.width() * 5.0 / 3.0, nameHeight);
         painter.setFont(uiFont(11));

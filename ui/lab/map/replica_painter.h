@@ -24,12 +24,14 @@ class ReplicaPainter {
     Q_DECLARE_TR_FUNCTIONS(ReplicaPainter)
 public:
     /// \param dataset  May be null, and then there are no cards.
-    /// \param isLoading  True if the dataset is on its way. Until then, the cards are empty.
+    /// \param isLoading  True if the dataset is on its way. Until then, the cards say so.
     ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset, bool isLoading = false);
 
     [[nodiscard]] MapLayout::Shape shape() const;
     /// \param moment  Null before a run.
     void paint(QPainter& painter, const MapLayout& layout, int replica, const LabMoment* moment) const;
+    /// In the playground, draws the whole pattern amid the cards, of which each has only a part.
+    void paintBackdrop(QPainter& painter, const MapLayout& layout) const;
     /// Draws one card of the playground large, beside the run's output model with all test points.
     void paintEnlarged(QPainter& painter, const std::array<QRect, 2>& places, int worker,
                        const LabMoment* moment) const;

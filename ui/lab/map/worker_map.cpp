@@ -200,6 +200,7 @@ void WorkerMap::paintEvent(QPaintEvent*)
         return;
     }
     painter.setRenderHint(QPainter::Antialiasing);
+    m_replicas.paintBackdrop(painter, m_layout);
     paintLinks(painter);
     if (!m_momentS) {
         paintDots(painter);

@@ -33,7 +33,7 @@ PlaneImage planeImageOf(std::span<const float> values, std::span<const std::uint
 QString fittingCardTitle(const BoundaryCards::Card& card, const QFontMetrics& metrics, int room)
 {
     for (const QString& name : {card.title, card.shortTitle}) {
-        QString withFault = (name + u' ' + card.fault).trimmed();
+        QString withFault = card.fault.isEmpty() ? name : name + QStringLiteral(": ") + card.fault;
         if (metrics.horizontalAdvance(withFault) <= room) {
             return withFault;
         }
@@ -100,6 +100,18 @@ Result<void> BoundaryCards::dividePoints(const Scenario& scenario, const Dataset
 void BoundaryCards::paintWorker(QPainter& painter, const QRect& place, int worker, const Card& card) const
 {
     paintBoundaryCard(painter, place, m_workers[std::size_t(worker)], card);
+}
+
+void BoundaryCards::paintWholePattern(QPainter& painter, const QRect& square) const
+{
+    // A small image would leave out most points, so a large one is scaled down.
+    constexpr int kSide = 220;
+    painter.save();
+    painter.setRenderHint(QPainter::SmoothPixmapTransform);
+    painter.translate(square.topLeft());
+    painter.scale(double(square.width()) / kSide, double(square.height()) / kSide);
+    m_test.paint(painter, QRect(0, 0, kSide, kSide), nullptr);
+    painter.restore();
 }
 
 void BoundaryCards::paintWithTestPoints(QPainter& painter, const QRect& place, const Card& card) const

@@ -31,6 +31,8 @@ public:
     /// Returns why the points cannot be given to the workers, translated, or an empty string.
     [[nodiscard]] const QString& problem() const { return m_problem; }
     void paintWorker(QPainter& painter, const QRect& place, int worker, const Card& card) const;
+    /// Draws the test points without a card, which would look like a server.
+    void paintWholePattern(QPainter& painter, const QRect& square) const;
     void paintWithTestPoints(QPainter& painter, const QRect& place, const Card& card) const;
 
 private:

@@ -46,6 +46,12 @@ std::vector<ScenarioDocument> labExamples()
     return examples;
 }
 
+bool isLabExample(const Scenario& scenario)
+{
+    return std::ranges::any_of(kLabExamples,
+                               [&scenario](const LabExample& each) { return scenario.name == each.name; });
+}
+
 std::string exampleRival(const ScenarioDocument& document)
 {
     const auto example = std::ranges::find_if(

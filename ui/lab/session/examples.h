@@ -16,6 +16,8 @@ std::optional<ScenarioDocument> bundledScenario(const char* name);
 /// that is missing from the installation is left out, and the result is never empty.
 std::vector<ScenarioDocument> labExamples();
 
+bool isLabExample(const Scenario& scenario);
+
 /// Returns the protocol that an example races against, or an empty string for any other scenario.
 std::string exampleRival(const ScenarioDocument& document);
 

@@ -172,6 +172,14 @@ bool isAffected(const RunStatus& status, LabFault fault, int replica)
     return false;
 }
 
+bool isOutOfContact(const Scenario& scenario, const RunStatus& status, int replica)
+{
+    const bool hasDiverged =
+        replica < std::ssize(status.workers) && status.workers[std::size_t(replica)].state == WorkerState::diverged;
+    const bool hasOtherCause = hasDiverged || status.faults->isDown(replica);
+    return scenario.clock == Clock::distributed && hasStopped(status, replica) && !hasOtherCause;
+}
+
 std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault)
 {
     const int workers = int(status.workers.size());

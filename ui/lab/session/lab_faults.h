@@ -22,6 +22,8 @@ enum class LabFault { crash, slowDown, disconnect };
 
 /// Returns true if \p fault affects \p replica now.
 bool isAffected(const RunStatus& status, LabFault fault, int replica);
+/// Returns true if \p replica counts as down only because its real PC does not answer.
+bool isOutOfContact(const Scenario& scenario, const RunStatus& status, int replica);
 /// Returns the replicas that a button acts on when the user has not chosen any, or none if all are affected already.
 std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault);
 void injectFault(RunSession& run, LabFault fault, const std::vector<int>& replicas);

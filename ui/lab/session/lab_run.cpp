@@ -36,6 +36,16 @@ bool lacksAllValues(const Scenario& scenario, const Record& record)
            std::ranges::none_of(record.workers, hasValue);
 }
 
+/// Returns true if workers are missing in \p record, and none has reported a loss for a while. Steps that are merely
+/// slow do not count.
+bool isStalledByFault(const Record& record, const SeriesBuffer& losses)
+{
+    const bool lacksWorkers =
+        !record.averagedModelAttainable || !std::ranges::all_of(record.workers, &WorkerRow::alive);
+    const std::optional<QPointF> latest = losses.newest();
+    return lacksWorkers && latest && record.metrics.timeS - latest->x() > kMinStandstillS;
+}
+
 }  // namespace
 
 void LabRun::add(const RunUpdate& update)
@@ -49,6 +59,7 @@ void LabRun::add(const RunUpdate& update)
     addActivities(update.delta.activities);
     addEvents(update.delta.events);
     m_latest.status = update.status;
+    m_longestStandstillS = std::max(m_longestStandstillS, update.status.standstillS);
     for (const Record& record : update.delta.records) {
         if (!lacksAllValues(scenario, record)) {  // Such a record would blank the map.
             addRecord(record);
@@ -79,6 +90,12 @@ void LabRun::addEvents(const std::vector<Event>& added)
     for (const Event& event : added) {
         m_outages.update(event);
         m_faultHistory.add(event);
+        if (event.subject == leader && event.kind == EventKind::nodeSilent) {
+            m_latest.isOwnView = true;
+            m_hasMissedLeader = true;
+        } else if (event.subject == leader && event.kind == EventKind::nodeUp) {
+            m_latest.isOwnView = false;
+        }
     }
     m_events.insert(m_events.end(), added.begin(), added.end());
     if (m_events.size() > kMaxEvents) {
@@ -89,7 +106,9 @@ void LabRun::addEvents(const std::vector<Event>& added)
 void LabRun::addRecord(const Record& record)
 {
     addMeasurements(record);
-    m_target.add(record);
+    if (!m_hasMissedLeader) {
+        m_target.add(record);
+    }
     m_latest.measured = std::make_shared<const Record>(record);
     if (record.metrics.testAccuracy) {
         addScores(record);
@@ -105,15 +124,19 @@ void LabRun::addMeasurements(const Record& record)
     }
     m_measuredS = row.timeS;
     if (!m_firstMetrics || row.timeS >= m_paceReference.metrics.timeS + kPaceCheckS) {
-        m_lacksCpu = isStarved(scenario, m_paceReference, record);
+        m_paceKept = shareOfPaceKept(scenario, m_paceReference, record);
+        m_lostToCpuS += (1.0 - m_paceKept) * (row.timeS - m_paceReference.metrics.timeS);
         m_paceReference = record;
     }
     if (!m_firstMetrics) {
         m_firstMetrics = row;
         m_curves.trueMean = row.valueMean;
     }
+    m_curves.messages.append(row.timeS, double(row.messagesSent));
     if (row.trainLoss) {
         m_curves.trainLoss.append(row.timeS, *row.trainLoss);
+    } else if (isStalledByFault(record, m_curves.trainLoss)) {
+        m_curves.trainLoss.append(row.timeS, NAN);  // A line across a standstill would look like training.
     }
     if (row.consensusDistance) {
         m_curves.divergence.append(row.timeS, *row.consensusDistance > 0.0 ? *row.consensusDistance : NAN);
@@ -237,10 +260,11 @@ std::optional<Transfer> LabRun::toTarget() const
 
 TargetOutcome LabRun::targetOutcome() const
 {
-    // The summary of a run that was killed is empty, but its records may show that it got there.
+    // The summary of a member or of a killed run knows no target, but the records may show that it got there.
     const bool isKnownFromRecordsOnly = m_target.reached() && !(summary && summary->timeToTargetS);
     if (isKnownFromRecordsOnly) {
-        return TargetOutcome::reached;
+        const bool hasFallenBack = summary && isClearlyBelowTarget(quality().value_or(1.0), m_target.target());
+        return hasFallenBack ? TargetOutcome::lost : TargetOutcome::reached;
     }
     if (!summary) {
         return TargetOutcome::pending;
@@ -255,6 +279,18 @@ std::optional<double> LabRun::quality() const
         return std::nullopt;
     }
     return qualityAt(*record, scenario, m_curves.trueMean);
+}
+
+bool LabRun::lacksCpu() const
+{
+    constexpr double kLeastShareOfPace = 0.6;
+    return m_paceKept < kLeastShareOfPace;
+}
+
+bool LabRun::hasFallenBehind() const
+{
+    constexpr double kToleratedShareOfTime = 0.05;
+    return m_lostToCpuS > kToleratedShareOfTime * m_latest.status.timeS;
 }
 
 std::optional<double> LabRun::shareWaited() const

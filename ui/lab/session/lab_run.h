@@ -21,11 +21,14 @@
 
 namespace gossip::ui {
 
+inline constexpr double kMinStandstillS = 1.0;  ///< Shorter waits are a normal part of synchronous training.
+
 /// The state of a run at one time, as the map shows it.
 struct LabMoment {
     RunStatus status;
     std::shared_ptr<const Record> measured;  ///< The latest record; null before the first.
     std::shared_ptr<const Record> scored;    ///< The latest record with an evaluation; null before the first.
+    bool isOwnView = false;                  ///< True while the leader is gone, and the records cover only this PC.
 };
 
 /// The curves of a run. Scores are in the run's primary metric, from 0 to 100.
@@ -36,6 +39,7 @@ struct LabCurves {
     SeriesBuffer averagedScore;
     SeriesBuffer trainLoss;
     SeriesBuffer testLoss;
+    SeriesBuffer messages;    ///< Sent by all workers so far.
     SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
     /// In a lesson: lessonTimeSeriesAt() and lessonFormulas() in percent, by metric.
     std::map<std::string, SeriesBuffer> measured;
@@ -61,6 +65,7 @@ public:
     LessonText stepName;             ///< Empty outside a lesson.
     std::vector<std::string> changedKeys;  ///< The settings that the user changed from the experiment's.
     std::optional<RuleVersion> rule;       ///< Set if the protocol is the user's rule.
+    std::string leader;                    ///< The other PC that leads the run, if any.
     bool isReplay = false;
     report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
@@ -91,8 +96,15 @@ public:
     [[nodiscard]] std::optional<Transfer> toTarget() const;
     [[nodiscard]] TargetOutcome targetOutcome() const;
     [[nodiscard]] std::optional<double> quality() const;  ///< See qualityAt(). It is that of the latest measurement.
+    /// Returns true if the leader has been gone at some time. The time to the target is then known only if it was
+    /// earlier.
+    [[nodiscard]] bool hasMissedLeader() const { return m_hasMissedLeader; }
+    /// Returns the longest time for which every worker was waiting or down.
+    [[nodiscard]] double longestStandstillS() const { return m_longestStandstillS; }
     [[nodiscard]] std::optional<double> shareWaited() const;
-    [[nodiscard]] bool lacksCpu() const { return m_lacksCpu; }  ///< See isStarved().
+    [[nodiscard]] bool lacksCpu() const;  ///< True while live workers are far slower than their step time.
+    /// Returns true if a busy processor has cost the workers so many steps that a race is no longer fair.
+    [[nodiscard]] bool hasFallenBehind() const;
 
 private:
     void addActivities(const std::vector<Activity>& added);
@@ -115,8 +127,11 @@ private:
     TargetAccuracyMonitor m_target;
     std::function<LessonMetrics(double)> m_formulas;
     double m_modelBytes = 0.0;
-    Record m_paceReference;  ///< The record at which m_lacksCpu was last determined.
-    bool m_lacksCpu = false;
+    Record m_paceReference;   ///< The record at which m_paceKept was last determined.
+    double m_paceKept = 1.0;  ///< See shareOfPaceKept().
+    double m_lostToCpuS = 0.0;
+    double m_longestStandstillS = 0.0;
+    bool m_hasMissedLeader = false;
     OutageTracker m_outages;
     FaultHistory m_faultHistory;
     std::optional<MetricsRow> m_firstMetrics;

@@ -6,6 +6,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
+#include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 
 #include <array>
@@ -43,6 +44,7 @@ void LabSession::connectSettings()
         // Without a selection, the map shows the new settings. A run that is still under way stays in view.
         if (!m_recorder.isRecording()) {
             m_history.deselect();
+            forgetRunsOnOtherData();
         }
         m_preview.load(m_settings.scenario());
         Q_EMIT settingsChanged();
@@ -164,8 +166,24 @@ void LabSession::start()
     }
 }
 
+/// Scores on different data cannot be compared. The steps of a lesson are meant to be, so they stay.
+void LabSession::forgetRunsOnOtherData()
+{
+    const Scenario& next = m_settings.scenario();
+    const auto isOnOtherData = [&next](const LabRun& run) {
+        const Scenario& earlier = run.document.scenario();
+        const bool hasSameData = earlier.workload == next.workload && loadsSameData(earlier.dataset, next.dataset);
+        return !hasSameData && run.stepName.empty();
+    };
+    if (m_history.selected() && isOnOtherData(*m_history.selected())) {
+        m_history.deselect();
+    }
+    m_history.forgetIf(isOnOtherData);
+}
+
 void LabSession::launchFromSettings()
 {
+    forgetRunsOnOtherData();  // The data may have been changed during the last run.
     m_recorder.setOrigin({.changedKeys = m_settings.changedKeys()});
     const ScenarioDocument& document = m_settings.document();
     const std::string rival = m_settings.rivalProtocol();
@@ -221,7 +239,8 @@ void LabSession::follow(const JoinedRun& joined)
     // The leader's earlier runs stay for comparison as long as it keeps to one experiment, which the name identifies.
     const std::string& experimentName = joined.run->scenario().name;
     m_history.forgetIf([&experimentName](const LabRun& run) { return run.scenario.name != experimentName; });
-    m_recorder.setOrigin({});
+    const std::vector<ClusterNodeStatus>& nodes = m_pcs.status().nodes;
+    m_recorder.setOrigin({.leader = nodes.empty() ? std::string() : nodes.front().name});
     m_control.follow(joined, m_pcs.node());
 }
 

@@ -126,6 +126,7 @@ private:
     void connectPcs();
     void connectHistory();
     void whenIdle(std::function<void()> action);
+    void forgetRunsOnOtherData();
     void launchFromSettings();
     void launchSecondTurn(const SecondTurn& turn, const LabRun& first);
     void launchRace(const ScenarioDocument& document, const Scenario& first, const Scenario& second);

@@ -87,6 +87,7 @@ std::shared_ptr<LabRun> RunRecorder::makeRun(const RunSource& source, const Sour
     run->folder = started.folder;
     run->engine = started.engine;
     run->changedKeys = withoutOtherProtocolsKeys(m_origin.changedKeys, started.scenario);
+    run->leader = m_origin.leader;
     run->isReplay = m_origin.isReplay;
     if (started.scenario.protocol.id == kRuleId) {
         run->rule = m_rules.versionOf(started.scenario.protocol.script);

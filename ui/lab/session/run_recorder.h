@@ -32,6 +32,7 @@ public:
         std::vector<std::string> changedKeys = {};
         bool isReplay = false;
         bool racesLastRun = false;  ///< True for the second of two runs that race in turn.
+        std::string leader = {};
     };
     void setOrigin(Origin origin) { m_origin = std::move(origin); }  ///< Applies to the runs that begin afterward.
 

@@ -5,6 +5,7 @@
 #include "engine/remote/node/node.h"
 #include "engine/run/metrics/learning_check.h"
 #include "ui/common/engine_text.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/sources/follower_source.h"
 #include "ui/lab/session/sources/leader_source.h"
 #include "ui/lab/session/sources/local_source.h"
@@ -136,7 +137,7 @@ void RunSession::open(const QString& folder)
 LaunchRequest RunSession::launchRequest(const ScenarioDocument& document) const
 {
     return {.document = document,
-            .pace = paceFor(document.scenario()),
+            .pace = paceFor(document.scenario(), /*isRace=*/false),  // A race waits for applyPace().
             .isSingleStepping = m_isSingleStepping,
             .isTemporary = m_areRunsTemporary};
 }
@@ -229,7 +230,7 @@ void RunSession::beginPolling()
     // Single stepping and the pace may have changed during loading.
     m_source->setSingleStepping(m_isSingleStepping);
     m_source->begin();
-    m_source->setPace(paceFor(mainRun().scenario));
+    applyPace();
     setPhase(Phase::running);
     for (const Fault& command : std::exchange(m_earlyCommands, {})) {
         post(command);
@@ -374,16 +375,29 @@ void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
 
 // --- Settings and state ---
 
-double RunSession::paceFor(const Scenario& scenario) const
+double RunSession::paceFor(const Scenario& scenario, bool isRace) const
 {
-    const double defaultPace = scenario.dataset.isPoints() ? 1.0 : 0.0;
-    return m_pace.value_or(defaultPace);
+    constexpr double kMinWatchableS = 8.0;
+    constexpr double kSlowMotion = 0.25;
+    if (m_pace) {
+        return *m_pace;
+    }
+    if (!isRace && !isLabExample(scenario) && !scenario.dataset.isPoints()) {
+        return 0.0;
+    }
+    const bool isBrief = scenario.stop.seconds > 0.0 && scenario.stop.seconds < kMinWatchableS;
+    return isRace && isBrief ? kSlowMotion : 1.0;
+}
+
+void RunSession::applyPace()
+{
+    m_source->setPace(paceFor(mainRun().scenario, m_source->runs().size() > 1));
 }
 
 void RunSession::setPace(std::optional<double> timesRealTime)
 {
     m_pace = timesRealTime;
-    m_source->setPace(paceFor(mainRun().scenario));
+    applyPace();
 }
 
 void RunSession::setSingleStepping(bool isOn)

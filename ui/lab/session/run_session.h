@@ -73,8 +73,10 @@ public:
     void clearFailure() { setFailure({}); }
 
     /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
-    /// setting carries over to later runs. Without one, only the playground, which is there to be watched, has a limit.
+    /// setting carries over to later runs. Without one, paceFor() chooses.
     void setPace(std::optional<double> timesRealTime);
+    /// Returns the pace that was set. By default, only races and examples, which are there to be watched, have a limit.
+    [[nodiscard]] double paceFor(const Scenario& scenario, bool isRace) const;
     /// While this is on, as in the demo and in lessons, new runs get temporary folders, which are deleted with them.
     void setRunsTemporary(bool isOn);
     /// See Run::setSingleStepping(). It also applies to the next run.
@@ -125,7 +127,7 @@ private:
     using LoadHandler = std::function<void(const Result<void>& outcome)>;
 
     [[nodiscard]] LabPlace activePlace() const;
-    [[nodiscard]] double paceFor(const Scenario& scenario) const;
+    void applyPace();
     [[nodiscard]] LaunchRequest launchRequest(const ScenarioDocument& document) const;
     void launch(const std::shared_ptr<LaunchedSource>& launched);
     void load(const std::shared_ptr<RunSource>& next, const LoadHandler& onLoaded);

@@ -14,6 +14,7 @@
 #include "ui/lab/session/lab_faults.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace gossip::ui {
 
@@ -21,7 +22,6 @@ namespace {
 
 constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow each other faster are one movement.
 constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
-constexpr double kMinStandstillS = 1.0;
 
 /// A slider's network command sets only one of the two losses, latency and bandwidth, so three tell all four apart.
 bool changesSameSetting(const Fault& a, const Fault& b)
@@ -33,6 +33,13 @@ bool changesSameSetting(const Fault& a, const Fault& b)
 bool isAtStandstill(const RunStatus& status)
 {
     return status.state == RunState::stalled || status.standstillS > kMinStandstillS;
+}
+
+/// Returns true if \p run has trained to its end, so that its time, traffic and accuracy are an answer.
+bool hasPlainResult(const LabRun& run)
+{
+    const bool hasFinished = run.summary && run.summary->outcome == RunState::finished;
+    return hasFinished && run.scenario.workload == Workload::training && run.quality() && run.stepName.empty();
 }
 
 std::vector<int> affectedWorkers(const RunStatus& status, LabFault fault)
@@ -148,6 +155,16 @@ QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
     return faultText(fault, scenario);
 }
 
+/// A PC cannot tell whether another has failed, or its own cable is out.
+QString RunTexts::outageLabel(const Fault& outage, const LabRun& run)
+{
+    const Groups::value_type leader{run.leader, outage.workers};
+    if (std::ranges::count(run.scenario.nodes.hosts, leader) > 0) {
+        return tr("no contact with %1, so this PC only").arg(QString::fromStdString(run.leader));
+    }
+    return tr("no contact with %1").arg(names(run.scenario, outage.workers));
+}
+
 std::vector<RunMark> RunTexts::marks(const LabRun& run)
 {
     std::vector<RunMark> found;
@@ -158,7 +175,10 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
         const auto continuesMovement = [&fault](const FaultInstance& later) {
             return changesSameSetting(fault, later.fault) && later.fault.atS - fault.atS < kSliderMovementS;
         };
-        if (!isSetting(fault)) {
+        const bool isRealOutage = each - all.begin() >= std::ssize(status.faults->all());
+        if (isRealOutage && fault.kind == FaultKind::crash) {
+            found.push_back({fault.atS, std::min(each->untilS(), status.timeS), outageLabel(fault, run)});
+        } else if (!isSetting(fault)) {
             found.push_back({fault.atS, std::min(each->untilS(), status.timeS), markLabel(fault, run.scenario)});
         } else if (std::none_of(each + 1, all.end(), continuesMovement)) {
             found.push_back({fault.atS, std::nullopt, markLabel(fault, run.scenario)});
@@ -260,21 +280,12 @@ QString RunTexts::shortName(const LabRun& run)
     if (!run.stepName.empty()) {
         return textInCurrentLanguage(run.stepName);
     }
-    const QString comma = tr(", ", "between the differences of a run");
-    QString protocol = run.rule ? run.rule->name() : protocolText(run.scenario.protocol.id);
-    if (run.isReplay) {
-        protocol += comma + tr("replayed");
-    }
-    if (!run.opponent.expired()) {
-        return protocol;  // The runs of a race differ only in their protocols.
-    }
-    if (!run.changedKeys.empty()) {
-        return settingText(run.scenario, run.changedKeys.front()) + comma + protocol;
-    }
-    if (const std::vector<RunMark> events = marks(run); !events.empty()) {
-        return events.front().label + comma + protocol;
-    }
-    return protocol;
+    return run.rule ? run.rule->name() : protocolText(run.scenario.protocol.id);
+}
+
+QString RunTexts::numbered(const LabRun& run, const QString& text)
+{
+    return run.stepName.empty() ? QStringLiteral("#%1 %2").arg(QString::number(run.number), text) : text;
 }
 
 QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
@@ -331,19 +342,47 @@ QString RunTexts::standing(const LabRun& run)
 
 QString RunTexts::result(const LabRun& run)
 {
-    if (run.summary->outcome != RunState::finished || run.scenario.workload != Workload::training) {
+    constexpr double kNotableStandstillS = 3.0;
+    if (!hasPlainResult(run)) {
         return standing(run);
     }
-    const QString quality = percentText(run.quality(), 0);
-    if (run.targetOutcome() != TargetOutcome::reached) {
-        const MetricsRow& end = run.summary->final.metrics;
-        return tr("%1: ends at %2, after %3 and %4.")
-            .arg(shortName(run), quality, evaluationTime(run, end.timeS), byteCountText(end.bytesSent));
+    QStringList sentences = {achievement(run), exportedModel(run)};
+    if (run.longestStandstillS() > kNotableStandstillS) {
+        sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
     }
-    const Transfer needed = *run.toTarget();
-    return tr("%1: %2 after %3 and %4; ends at %5.")
-        .arg(shortName(run), compactPercentText(run.scenario.effectiveTargetAccuracy()),
-             evaluationTime(run, needed.seconds), byteCountText(needed.bytes), quality);
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+QString RunTexts::achievement(const LabRun& run)
+{
+    const bool isAlone = !findProtocol(run.scenario.protocol.id)->exchanges && !isCentralized(run.scenario.protocol);
+    const QString how = isAlone ? tr("Alone") : tr("With %1").arg(shortName(run));
+    const QString quality = percentText(run.quality());
+    if (run.latest().isOwnView) {
+        return tr("%1, this PC ended at %2.").arg(how, quality);
+    }
+    const auto cost = [&run](const Transfer& used) {
+        const QString time = evaluationTime(run, used.seconds);
+        return used.bytes > 0 ? tr("%1 and %2 of traffic").arg(time, byteCountText(used.bytes)) : time;
+    };
+    if (run.targetOutcome() == TargetOutcome::reached) {
+        const QString target = compactPercentText(run.scenario.effectiveTargetAccuracy());
+        return tr("%1, the workers reached %2 after %3, and ended at %4.")
+            .arg(how, target, cost(*run.toTarget()), quality);
+    }
+    const MetricsRow& end = run.summary->final.metrics;
+    return tr("%1, the workers ended at %2 after %3.").arg(how, quality, cost({end.timeS, end.bytesSent}));
+}
+
+QString RunTexts::exportedModel(const LabRun& run)
+{
+    constexpr double kLargeDifference = 0.05;
+    const std::optional<double> score = averagedScore(run.summary->final.metrics, run.scenario.evaluation.metric);
+    if (!score || std::abs(*score - *run.quality()) < kLargeDifference) {
+        return {};
+    }
+    return tr("The exported model gets %1.").arg(percentText(score));
 }
 
 QString RunTexts::state(const LabRun& run)
@@ -353,6 +392,10 @@ QString RunTexts::state(const LabRun& run)
     }
     if (run.summary && !run.stepName.empty()) {
         return {};  // The lesson states the result, in the unit of its question.
+    }
+    const bool isOrdinaryRun = effectiveWorkerCount(run.scenario) > 1 && run.scenario.network.modelMb == 0.0;
+    if (hasPlainResult(run) && isOrdinaryRun && !run.summary->hasWarning(RunWarning::notLearned)) {
+        return result(run);
     }
     if (run.summary) {
         return engineText(report::runHeadline(run.scenario, *run.summary));
@@ -365,6 +408,9 @@ QString RunTexts::state(const LabRun& run)
         return tr("Nothing moves: every worker is waiting or down.");
     }
     if (const std::vector<int> down = affectedWorkers(status, LabFault::crash); !down.empty()) {
+        if (isOutOfContact(run.scenario, status, down.front())) {
+            return tr("No contact with %1. This PC goes on.").arg(names(run.scenario, down));
+        }
         return tr("Down: %1. The others go on.").arg(names(run.scenario, down));
     }
     if (const std::vector<int> apart = affectedWorkers(status, LabFault::disconnect); !apart.empty()) {
@@ -379,7 +425,7 @@ QString RunTexts::state(const LabRun& run)
     const auto hasJustEnded = [&status](const FaultInstance& each) {
         return !isSetting(each.fault) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
     };
-    if (std::ranges::any_of(run.faults(), hasJustEnded)) {
+    if (!hasFaults(status) && std::ranges::any_of(run.faults(), hasJustEnded)) {
         return tr("All workers are running and connected again.");
     }
     return {};

@@ -36,12 +36,14 @@ public:
     static QString evaluationTime(const LabRun& run, double timeS);
     /// Names \p run by its protocol, the settings that the user changed, and the first thing that happened in it.
     static QString name(const LabRun& run);
-    /// Like name(), but short enough for the end of a curve.
+    /// Names \p run by its protocol, its rule or its step in a lesson.
     static QString shortName(const LabRun& run);
+    /// Puts the number of \p run before \p text, so that its curve can be found in the table. A lesson has no table.
+    static QString numbered(const LabRun& run, const QString& text);
     /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs. The name
     /// is never its subject, because a lesson may call a run "With a timeout".
     static QString standing(const LabRun& run);
-    /// States the time, the traffic and the quality of a run that has ended.
+    /// States the time, the traffic and the quality of a run that has trained to its end. For others, see standing().
     static QString result(const LabRun& run);
     /// Writes out the arithmetic of \p mix.
     static QString arithmetic(const Mix& mix, const Scenario& scenario);
@@ -58,6 +60,11 @@ public:
     static QString lossShare(double share);
 
 private:
+    static QString achievement(const LabRun& run);
+    /// States the score of the model that Export saves, if it differs much from the workers' own. Otherwise it is
+    /// empty.
+    static QString exportedModel(const LabRun& run);
+    static QString outageLabel(const Fault& outage, const LabRun& run);
     static QString packetLoss(double share);
     static QString droppedMessages(double share);
     static QString protocolKind(const std::string& id);

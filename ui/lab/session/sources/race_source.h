@@ -8,8 +8,8 @@
 
 namespace gossip::ui {
 
-/// Two runs on the same data, side by side. Both are simulated on this PC, where a Race keeps their clocks abreast and
-/// gives them each command at the same instant. No other class depends on how they are launched or kept abreast.
+/// Two runs on the same data, side by side on this PC. If they are simulated, a Race keeps their clocks abreast and
+/// gives them each command at the same instant. Live runs need no such help.
 class RaceSource : public LaunchedSource {
 public:
     /// Makes the scenarios of the race once the data are loaded. It is called on a background thread.
@@ -22,14 +22,14 @@ public:
     void releaseTemporaryRuns() override;
     /// The command waits until the runs are abreast, which can take seconds. requestStop() and leave() act at once.
     void submit(const Command& command) override;
-    void setPace(double) override {}  ///< The pace of a race follows from its length.
+    void setPace(double timesRealTime) override;
 
 private:
     Result<void> launch(const std::stop_token& stop) override;
 
     Planner m_plan;
     std::array<QString, 2> m_folders;
-    std::optional<Race> m_race;  ///< Set by begin().
+    std::optional<Race> m_race;  ///< Set by begin() for simulated runs.
 };
 
 }  // namespace gossip::ui
