@@ -87,7 +87,7 @@ void captureComparison(MainWindow& window)
     window.setPage(MainWindow::Page::compare);
     user::click(window, ComparePage::tr("Start"));
     const CompareSession& compare = window.sessions().compare;
-    waitUntil([&] { return compare.canExport() && compare.result()->isComplete; });
+    waitUntil([&] { return compare.canExport() && compare.result()->isComplete && !compare.isReading(); });
     capture(window, QStringLiteral("compare"));
 }
 

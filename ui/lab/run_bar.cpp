@@ -51,7 +51,8 @@ QString raceBarSentence(const LabRun& first, const LabRun& second, const QString
     if (first.hasFallenBehind() || second.hasFallenBehind()) {
         sentences << RunBar::tr("This PC could not keep the pace. For a fair race, use the simulated clock.");
     }
-    if (!first.summary) {  // The answer at the end needs their room.
+    // The notes make room for the answer, unless that would mislead without the one on a larger model.
+    if (!first.summary || first.scenario.network.modelMb > 0.0) {
         for (const LocalizedText& note : first.raceNotes) {
             sentences << engineText(note);
         }
