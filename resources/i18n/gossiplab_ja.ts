@@ -10993,7 +10993,7 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>2つの実行では、起きた障害が異なります。</translation>
     </message>
     <message>
-        <source>%1 runs next on these PCs.</source>
+        <source>Next on these PCs: %1.</source>
         <translation>次に、同じPCで%1を実行します。</translation>
     </message>
     <message>

@@ -247,7 +247,7 @@ QString RunBar::sentence(const QString& advice) const
     const QString remark = state.isEmpty() ? advice : state;
     const std::vector<LabRunPtr> shown = m_lab.history().shownRuns();
     if (m_lab.runInProgress() && !m_lab.waitingRival().empty()) {
-        return tr("%1 runs next on these PCs.").arg(protocolText(m_lab.waitingRival())) + u' ' + state;
+        return tr("Next on these PCs: %1.").arg(protocolText(m_lab.waitingRival())) + u' ' + state;
     }
     if (shown.size() > 1 && selected->scenario.clock == Clock::distributed) {
         return realRaceSentence(*shown[0], *shown[1]);

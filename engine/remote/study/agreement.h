@@ -4,6 +4,8 @@
 #include "engine/remote/session/wire_messages.h"
 #include "engine/remote/study/shared_columns.h"
 
+#include <functional>
+
 /// How the sites of a study arrive at one model and one scaling. Every site computes that for itself, from what all
 /// have told about their data. What other sites have told is untrusted.
 namespace gossip::remote {

@@ -3,6 +3,7 @@
 
 #include "engine/core/text/format.h"
 #include "engine/core/text/key_hint.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/scenario/model_label.h"
 #include "engine/study/bootstrap.h"

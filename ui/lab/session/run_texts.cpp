@@ -5,6 +5,7 @@
 #include "engine/report/run_result.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/primary_metric.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
