@@ -7,8 +7,9 @@ usage() {
     cat <<'HELP'
 usage: tests/lint.sh [COMMIT | --all | --format]
 
-Checks the C++ files that differ from COMMIT (default: HEAD), including new ones, or else all of them. It builds nothing,
-and takes about a quarter of a minute per file. The checks are in .clang-format and .clang-tidy.
+Checks the C++ files that differ from COMMIT (default: HEAD), including new ones. It compiles nothing, and takes about a
+quarter of a minute per file. The checks are in .clang-format and .clang-tidy.
+With --all, it checks all files, a module at a time.
 With --format, it checks only the format, of all files.
 HELP
 }
@@ -22,6 +23,30 @@ check_format() {
     else
         echo "The format is not checked: versions of clang-format other than 14 format differently."
     fi
+}
+
+# tidy BUILD_FOLDER: reads the names of the files from its input.
+tidy() { xargs --no-run-if-empty --delimiter='\n' --max-args=1 --max-procs="$(nproc)" clang-tidy-19 --quiet -p "$1"; }
+
+# Reads the names of the files from its input.
+tidy_files() {
+    local file
+    cmake --preset lint --log-level=WARNING >/dev/null || return
+    while read -r file; do
+        # A source that this system does not compile, such as that for Windows, cannot be parsed here.
+        if [[ $file != tests/* ]] && { [[ $file == *.h ]] || grep -qF "\"$PWD/$file\"" build/lint/compile_commands.json; }; then
+            echo "$file"
+        fi
+    done | tidy build/lint
+}
+
+# Most of the time goes into the headers of libraries, which a unity build reads only once per module.
+tidy_modules() {
+    local build=build/lint-unity
+    cmake --preset lint -B $build -DCMAKE_UNITY_BUILD=ON --log-level=WARNING >/dev/null || return
+    # The modules of the window include what moc generates.
+    ninja -C $build -t targets all | grep -oP '^\w+_autogen(?=:)' | xargs ninja -C $build >/dev/null || return
+    grep -oP '"file": "\K[^"]+' $build/compile_commands.json | grep -vE '/qrc_|_autogen/' | tidy $build
 }
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -42,16 +67,11 @@ fi
 app/install-packages.sh lint
 status=0
 check_format <<<"$listed" || status=1
-
-cmake --preset lint --log-level=WARNING >/dev/null
-checked=()
-for file in $listed; do
-    # A source that this system does not compile, such as that for Windows, cannot be parsed here.
-    if [[ $file != tests/* ]] && { [[ $file == *.h ]] || grep -qF "\"$PWD/$file\"" build/lint/compile_commands.json; }; then
-        checked+=("$file")
-    fi
-done
-xargs --no-run-if-empty --max-args=1 --max-procs="$(nproc)" clang-tidy-19 --quiet -p build/lint <<<"${checked[*]}" || status=1
+if [[ $base == --all ]]; then
+    tidy_modules || status=1
+else
+    tidy_files <<<"$listed" || status=1
+fi
 if [[ $status == 0 ]]; then
     echo "No findings in $(wc -l <<<"$listed") files."
 fi
