@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Everything that a PC reads from the network before it, or the sender, has been admitted.
-#include "engine/core/checksum.h"
 #include "engine/remote/transport/connection.h"
 #include "engine/remote/transport/discovery.h"
 #include "engine/remote/transport/invitation.h"
 #include "tests/fuzz/fuzz_target.h"
-
-#include <cstring>
+#include "tests/fuzz/with_checksum.h"
 
 using namespace gossip;
 using namespace gossip::transport;
@@ -29,15 +27,10 @@ std::vector<QByteArray> fuzz::seeds()
     return all;
 }
 
-/// Without a right checksum, hardly any input would get past the beginning of a frame.
-static std::string withChecksum(std::string frame)
+/// The checksum leaves out the program's name and version, with which a frame begins.
+static std::string checkedFrame(const std::string& frame)
 {
-    const std::size_t prefix = frame.find(' ', sizeof "gossiplab") + 1;
-    if (frame.size() >= prefix + sizeof(std::uint32_t)) {
-        const std::uint32_t sum = checksum(std::string_view(frame).substr(prefix, frame.size() - prefix - sizeof sum));
-        std::memcpy(frame.data() + frame.size() - sizeof sum, &sum, sizeof sum);
-    }
-    return frame;
+    return fuzz::withChecksum(frame, frame.find(' ', sizeof "gossiplab") + 1);
 }
 
 static void knock(const std::string& frame)
@@ -67,14 +60,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     const std::string bytes(data, data + size);
     knock(bytes);
-    knock(withChecksum(bytes));
+    knock(checkedFrame(bytes));
 
     // A joining PC reads the frames of a leader that has only proved its key.
     static zmq::context_t context;
     static Socket socket(context, zmq::socket_type::pair);
     Connection connection(socket, {});
     const BufferPool buffers;
-    (void)connection.receiveFrame(withChecksum(bytes), 1000, buffers);
+    (void)connection.receiveFrame(checkedFrame(bytes), 1000, buffers);
     (void)connection.receiveFrame(bytes.substr(0, 3), 1000, buffers);
 
     if (const std::optional<Announcement> answer = decodeAnnouncement(bytes)) {

@@ -32,6 +32,9 @@ std::string whatIsWrong(const Result<Lesson>& lesson)
         if (!parseScenario(toJson(step.scenario()))) {
             return "an accepted step does not read back: " + step.id;
         }
+        if (step.pass.variation && !parseScenario(toJson(step.pass.variation->scenario()))) {
+            return "an accepted variation does not read back: " + step.id;
+        }
         if (step.answers.size() != (step.limits.empty() ? 0 : step.limits.size() + 1) || step.answers.size() > 4) {
             return "answers and limits do not fit: " + step.id;
         }
@@ -45,11 +48,20 @@ std::string whatIsWrong(const Result<Lesson>& lesson)
 class TestFuzzLesson : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void damagedFoldersAreRefusedOrSound_data();
     void damagedFoldersAreRefusedOrSound();
 };
 
+void TestFuzzLesson::damagedFoldersAreRefusedOrSound_data()
+{
+    QTest::addColumn<QString>("id");
+    QTest::newRow("questions") << "04-gossip";
+    QTest::newRow("exercises with pass conditions") << "08-rule";
+}
+
 void TestFuzzLesson::damagedFoldersAreRefusedOrSound()
 {
+    QFETCH(QString, id);
     bool isGiven = false;
     const int wanted = qEnvironmentVariableIntValue("GOSSIP_FUZZ_ROUNDS", &isGiven);
     const int rounds = isGiven ? wanted : 1000;
@@ -61,8 +73,9 @@ void TestFuzzLesson::damagedFoldersAreRefusedOrSound()
         QVERIFY(file.write(content.data(), qint64(content.size())) >= 0);
     };
     std::map<std::string, std::string> valid;
-    for (const std::string& name : kFiles) {
-        QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/lessons/04-gossip/") + QString::fromStdString(name));
+    for (const QFileInfo& original : QDir(GOSSIP_SOURCE_DIR "/resources/lessons/" + id).entryInfoList(QDir::Files)) {
+        const std::string name = original.fileName().toStdString();
+        QFile file(original.filePath());
         QVERIFY(file.open(QIODevice::ReadOnly));
         write(name, valid[name] = file.readAll().toStdString());
     }
