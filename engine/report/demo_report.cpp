@@ -149,7 +149,7 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
     const double target = races.typicalRace.scenario().effectiveTargetAccuracy();
     LineFigure figure{.title = {GOSSIP_TEXT("Correct answers [%]: the mean of %1 races, measured beforehand"),
                                 {std::to_string(races.count)}},
-                      .x = {.lastTick = GOSSIP_TEXT("%1 s")},
+                      .x = {.withUnit = GOSSIP_TEXT("%1 s")},
                       .y = {.maximum = 100.0},
                       .lines = {},
                       .targetLine = TargetLine{targetAccuracyLabel(target), 100.0 * target}};

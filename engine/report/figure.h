@@ -42,7 +42,8 @@ struct Axis {
     Scale scale = Scale::linear;
     std::optional<double> minimum = {};
     std::optional<double> maximum = {};
-    std::string lastTick = "%1";  ///< The text of the last tick. It can name the unit of an axis without a title.
+    /// Adds the unit to the last tick and to the value under the pointer, for an axis without a title.
+    std::string withUnit = "%1";
 };
 
 /// A point of a line. A value that is not finite leaves a gap.

@@ -10,8 +10,8 @@ namespace gossip::report {
 
 ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index)
 {
-    std::vector colors = {ColorRole::gossip, ColorRole::allReduce, ColorRole::localSgd,
-                          ColorRole::server, ColorRole::localOnly, ColorRole::centralized};
+    std::vector colors = {ColorRole::gossip, ColorRole::allReduce,   ColorRole::localSgd,
+                          ColorRole::server, ColorRole::centralized, ColorRole::localOnly};
     // Step i gets colors[i], so each step moves its protocol's color there, unless an earlier step has taken it.
     for (std::size_t i = 0; i <= index && i < colors.size(); ++i) {
         const auto next = colors.begin() + std::ptrdiff_t(i);

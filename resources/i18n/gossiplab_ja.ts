@@ -173,10 +173,6 @@
         <translation>サーバー</translation>
     </message>
     <message>
-        <source>Factory %1</source>
-        <translation>%1工場</translation>
-    </message>
-    <message>
         <source>%1 workers</source>
         <translation>%1台</translation>
     </message>
@@ -340,6 +336,10 @@
     <message>
         <source>No contact with %1. This PC goes on.</source>
         <translation>%1と通信できません。このPCは学習を続けます。</translation>
+    </message>
+    <message>
+        <source>%1, the workers reached %2 after %3.</source>
+        <translation>%1、%3で%2に達しました。</translation>
     </message>
 </context>
 <context>
@@ -7950,6 +7950,10 @@
         <source>One ordinary PC per factory is enough, without a GPU.</source>
         <translation>各工場に普通のPCが1台あれば十分で、GPUは不要です。</translation>
     </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8326,6 +8330,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Another comparison is running. Wait for it or stop it, and then ask again.</source>
         <translation>別の比較を実行中です。終わるのを待つか中止してから、もう一度お試しください。</translation>
+    </message>
+    <message>
+        <source>This result is not for the Lab’s present setup.</source>
+        <translation>この結果は、ラボの今の設定によるものではありません。</translation>
     </message>
 </context>
 <context>
@@ -9127,6 +9135,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Site %1</source>
         <translation>拠点%1</translation>
+    </message>
+    <message>
+        <source>Factory %1</source>
+        <translation>%1工場</translation>
     </message>
 </context>
 <context>

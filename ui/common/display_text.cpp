@@ -207,7 +207,12 @@ QString workerText(const gossip::Scenario& scenario, int worker)
 QString workerTitle(const gossip::Scenario& scenario, int worker)
 {
     const QString name = workerText(scenario, worker);
-    return name.front().isDigit() ? FormatTr::tr("Worker %1").arg(name) : name;
+    if (name.front().isDigit()) {
+        return FormatTr::tr("Worker %1").arg(name);
+    }
+    // The dataset "surface" has the synthetic inspection images, whose workers stand for factories.
+    const bool isFactoryLetter = name.size() == 1 && scenario.dataset.id == "surface";
+    return isFactoryLetter ? FormatTr::tr("Factory %1").arg(name) : name;
 }
 
 QString workerListText(const gossip::Scenario& scenario, const std::vector<int>& workers)

@@ -81,6 +81,7 @@ QString siteText(const std::string& site);
 /// Returns the worker's name, or "the server" for kServerReplica.
 QString workerText(const gossip::Scenario& scenario, int worker);
 /// Like workerText(), but a number becomes "Worker 3", because "3 down" would be taken for a count of workers.
+/// The letter of a factory becomes "Factory A".
 QString workerTitle(const gossip::Scenario& scenario, int worker);
 /// Returns the workers' names as a comma-separated list.
 QString workerListText(const gossip::Scenario& scenario, const std::vector<int>& workers);

@@ -180,6 +180,19 @@ void ComparePage::exportResult()
     }
 }
 
+/// Returns true if the sidebar describes another example, another network or other faults than the result had.
+bool ComparePage::hasLabMovedOn() const
+{
+    const Result<ScenarioDocument> document = m_lab.shownSetup().document;
+    if (!m_shown || !document) {
+        return false;
+    }
+    const Scenario& present = document->scenario();
+    const Scenario& compared = m_shown->plan.scenario.scenario();
+    return present.name != compared.name || present.faults.size() != compared.faults.size() ||
+           RunTexts::network(present) != RunTexts::network(compared);
+}
+
 QString ComparePage::activityText() const
 {
     const ComparisonProgress& progress = m_session.comparison().progress();
@@ -188,7 +201,10 @@ QString ComparePage::activityText() const
         if (m_session.isExporting()) {
             return tr("Saving…");
         }
-        return m_session.isReading() ? tr("Reading the results…") : QString();
+        if (m_session.isReading()) {
+            return tr("Reading the results…");
+        }
+        return hasLabMovedOn() ? tr("This result is not for the Lab’s present setup.") : QString();
     case ComparisonController::Phase::preparing:
         return tr("Reading the data…");
     case ComparisonController::Phase::stopping:

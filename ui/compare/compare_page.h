@@ -44,6 +44,7 @@ private:
     void tryInLab();
     QLayout* makeBar();
     [[nodiscard]] QString hintText() const;
+    [[nodiscard]] bool hasLabMovedOn() const;
     [[nodiscard]] QString activityText() const;
     void showResult(const ComparisonResult& result);
     void refreshBar();

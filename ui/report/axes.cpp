@@ -140,7 +140,7 @@ std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, con
     for (const double value : values) {
         QString label = axisValueText(axis, value, 6, text);
         if (value == values.back()) {
-            label = text({axis.lastTick, {label.toStdString()}});
+            label = text({axis.withUnit, {label.toStdString()}});
         }
         ticks.push_back({value, label});
     }

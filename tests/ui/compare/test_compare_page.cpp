@@ -168,6 +168,10 @@ void TestComparePage::aRaceGivesTheVerdictAndTableOfTheEngine()
     }
     QCOMPARE(rig.figure().lines.at(1).name.str(), "Local SGD");
     QCOMPARE(recentFiles(RecentKind::experiments).value(0), rig.session.folder());
+
+    QVERIFY(!rig.shows("present setup"));
+    QCOMPARE(rig.lab.settings().setField("network.latency_ms", "77"), QString());
+    QVERIFY(rig.shows("present setup"));
 }
 
 void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()

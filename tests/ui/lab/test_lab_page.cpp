@@ -127,6 +127,27 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shows("could not keep the pace"), kPatienceMs);
     }
 
+    void overlappingFaultsOfOneFactoryAreMarkedOnce()
+    {
+        const auto crash = [](double fromS, double untilS) {
+            Fault fault;
+            fault.kind = FaultKind::crash;
+            fault.workers = {2};
+            fault.atS = fromS;
+            fault.forS = untilS - fromS;
+            return fault;
+        };
+        const ScenarioDocument factories =
+            *bundledScenario("lab-factories")->with({"clock=simulated", "stop.seconds=2"});
+        m_lab->load(*factories.withFaults({crash(0.25, 0.75), crash(0.5, 1.0), crash(1.5, 1.75)}));
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().endedRuns().size() == 2, kPatienceMs);
+        const std::vector<RunMark> marks = RunTexts::marks(*m_lab->history().selected());
+        QCOMPARE(marks.size(), std::size_t(2));
+        QVERIFY(marks.front().fromS == 0.25 && marks.front().untilS == 1.0);
+        QCOMPARE(marks.front().label, "Factory C down");
+    }
+
     void aRaceAtFullSpeedEndsWithAPlainAnswer()
     {
         // At the normal speed, this race would outlast the test's patience.
@@ -145,7 +166,8 @@ private Q_SLOTS:
         QVERIFY(asked.size() == 1 && m_lab->shownSetup().run == run);
 
         const auto& accuracy = user::control<TimeChart>(*m_page, "Accuracy");
-        QVERIFY(accuracy.toolTipAt(QPointF(accuracy.width() / 2.0, 30.0)).contains("#1"));
+        const QString pointed = accuracy.toolTipAt(QPointF(accuracy.width() / 2.0, 30.0));
+        QVERIFY(pointed.contains("#1") && pointed.contains('%'));
         QVERIFY(accuracy.toolTipAt(QPointF(1.0, 1.0)).isEmpty());
         accuracy.parentWidget()->actions().constFirst()->trigger();
         QVERIFY(QGuiApplication::clipboard()->image().width() > 2 * accuracy.width());

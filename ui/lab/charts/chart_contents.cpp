@@ -123,7 +123,7 @@ ChartContents::ChartContents(const LabSession& lab) : m_lab(lab), m_selected(lab
 report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunMark>& marks)
 {
     report::LineFigure figure;
-    figure.x = {.maximum = endS, .lastTick = QT_TRANSLATE_NOOP("engine", "%1 s")};
+    figure.x = {.maximum = endS, .withUnit = QT_TRANSLATE_NOOP("engine", "%1 s")};
     for (const RunMark& mark : marks) {
         figure.faultSpans.push_back({.name = literalText(mark.label),
                                      .colorRole = report::ColorRole::cut,
@@ -131,6 +131,11 @@ report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunM
                                      .to = mark.untilS.value_or(mark.fromS)});
     }
     return figure;
+}
+
+report::Axis ChartContents::scoreAxis()
+{
+    return {.maximum = 100.0, .withUnit = QT_TRANSLATE_NOOP("engine", "%1 %")};
 }
 
 double ChartContents::axisEndAfter(double timeS)
@@ -178,6 +183,7 @@ report::LineFigure ChartContents::timeSeries(report::Axis::Scale scale, const st
         return curves.measured.contains(metric) ? curves.measured.at(metric) : none;
     };
     report::LineFigure figure = withOtherRuns(scale, curve, ChartSize::large);
+    figure.y.withUnit = scoreAxis().withUnit;
     if (!m_selected) {
         return figure;
     }
@@ -192,7 +198,7 @@ report::LineFigure ChartContents::timeSeries(report::Axis::Scale scale, const st
 report::LineFigure ChartContents::scores() const
 {
     report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, ChartSize::large);
-    figure.y.maximum = 100.0;
+    figure.y = scoreAxis();
     if (!m_selected) {
         return figure;
     }

@@ -29,6 +29,7 @@ public:
 
     /// Returns a figure without lines, with a time axis up to \p endS and a fault span for each mark.
     static report::LineFigure timeFigure(double endS, const std::vector<RunMark>& marks);
+    static report::Axis scoreAxis();  ///< For values from 0 to 100, in percent.
     /// Appends a line like \p style for each unbroken segment of \p curve. Only the last keeps the name.
     static void addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style);
     /// Returns a round time that is a little later than \p timeS.

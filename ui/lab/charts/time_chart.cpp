@@ -213,9 +213,20 @@ void TimeChart::drawTargetLabel(QPainter& painter) const
     const double rowHeight = scaled(kLineLabelHeight);
     const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
     painter.setPen(theme().muted);
-    painter.drawText(QRectF(plotRect().left() + scaled(4.0), y - rowHeight, plotRect().width(), rowHeight),
-                     Qt::AlignBottom | Qt::TextDontClip,
-                     tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
+    drawOnBackdrop(painter, {plotRect().left() + scaled(4.0), y - rowHeight / 2.0 - 1.0},
+                   tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
+}
+
+/// The backdrop keeps lines from striking the text through.
+void TimeChart::drawOnBackdrop(QPainter& painter, const QPointF& leftCenter, const QString& text) const
+{
+    const double height = scaled(kLineLabelHeight);
+    const QRectF place(leftCenter.x(), leftCenter.y() - height / 2.0, painter.fontMetrics().horizontalAdvance(text),
+                       height);
+    QColor backdrop = theme().panel;
+    backdrop.setAlphaF(0.85F);
+    painter.fillRect(place, backdrop);
+    painter.drawText(place, Qt::AlignVCenter | Qt::TextDontClip, text);
 }
 
 void TimeChart::drawLineLabels(QPainter& painter) const
@@ -249,18 +260,13 @@ void TimeChart::drawLineLabel(QPainter& painter, const report::Line& line, doubl
         painter.drawLine(QLineF(left, centerY, left + scaled(20.0), centerY));
         left += scaled(23.0);
     }
-    const double rowHeight = scaled(kLineLabelHeight);
-    const QRectF place(left, centerY - rowHeight, viewport()->width() - left, 2.0 * rowHeight);
+    const int room = int(viewport()->width() - left);
     // The pen's width stands for the importance of a line, so only the thinnest lines have a name in regular type.
     const bool isBold = pen.widthF() > scaled(1.0);
     painter.setFont(uiFont(int(kChartTextSize * m_magnification), isBold));
     painter.setPen(isDashed || isGray ? theme().muted : pen.color());
-    const QString name = painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, int(place.width()));
-    QColor backdrop = theme().panel;  // It keeps the target line from striking the name through.
-    backdrop.setAlphaF(0.85F);
-    const int nameWidth = painter.fontMetrics().horizontalAdvance(name);
-    painter.fillRect(QRectF(left, centerY - rowHeight / 2.0, nameWidth, rowHeight), backdrop);
-    painter.drawText(place, Qt::AlignVCenter, name);
+    const QString name = painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, room);
+    drawOnBackdrop(painter, {left, centerY}, name);
 }
 
 QString TimeChart::toolTipAt(const QPointF& position) const
@@ -281,8 +287,8 @@ QString TimeChart::toolTipAt(const QPointF& position) const
     if (nearestLine == nullptr || !plotRect().contains(position)) {
         return {};
     }
-    const QString value =
-        tr("%1 at %2 s").arg(axisValueText(m_figure.y, nearest.y, 3, kWindowText), numberText(nearest.x));
+    const std::string number = axisValueText(m_figure.y, nearest.y, 3, kWindowText).toStdString();
+    const QString value = tr("%1 at %2 s").arg(kWindowText({m_figure.y.withUnit, {number}}), numberText(nearest.x));
     return Qt::convertFromPlainText((engineText(nearestLine->name) + u'\n' + value).trimmed());
 }
 

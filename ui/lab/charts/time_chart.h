@@ -58,6 +58,7 @@ private:
     [[nodiscard]] QList<QPointF> seriesPoints(const report::Line& line) const;
     [[nodiscard]] bool hasLabels() const { return m_labelWidth > 0; }
     void drawTargetLabel(QPainter& painter) const;
+    void drawOnBackdrop(QPainter& painter, const QPointF& leftCenter, const QString& text) const;
     void drawLineLabels(QPainter& painter) const;
     void drawLineLabel(QPainter& painter, const report::Line& line, double centerY) const;
     [[nodiscard]] double scaled(double pixels) const;

@@ -65,7 +65,7 @@ report::LineFigure liveFigure(const LabRunPtr& run)
         marks = RunTexts::marks(*run);
     }
     report::LineFigure figure = ChartContents::timeFigure(endS, marks);
-    figure.y.maximum = 100.0;
+    figure.y = ChartContents::scoreAxis();
     return figure;
 }
 

@@ -54,6 +54,23 @@ std::vector<int> affectedWorkers(const RunStatus& status, LabFault fault)
     return workers;
 }
 
+/// A link that is cut by hand and again by the scenario has one outage. \p marks must be in the order of their starts.
+std::vector<RunMark> withOverlapsJoined(const std::vector<RunMark>& marks)
+{
+    std::vector<RunMark> joined;
+    for (const RunMark& mark : marks) {
+        const auto lasting = std::ranges::find_if(joined, [&mark](const RunMark& earlier) {
+            return earlier.label == mark.label && earlier.untilS >= mark.fromS;
+        });
+        if (lasting == joined.end()) {
+            joined.push_back(mark);
+        } else {
+            lasting->untilS = std::max(lasting->untilS, mark.untilS);
+        }
+    }
+    return joined;
+}
+
 }  // namespace
 
 QString RunTexts::latency(double milliseconds)
@@ -107,13 +124,7 @@ QString RunTexts::network(const Scenario& scenario)
 
 QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
 {
-    if (replica == scenario.workers.count) {
-        return tr("Server");
-    }
-    const QString name = workerTitle(scenario, replica);
-    // The dataset "surface" has the synthetic inspection images, whose workers stand for factories.
-    const bool isFactoryLetter = name.size() == 1 && scenario.dataset.id == "surface";
-    return isFactoryLetter ? tr("Factory %1").arg(name) : name;
+    return replica == scenario.workers.count ? tr("Server") : workerTitle(scenario, replica);
 }
 
 QString RunTexts::names(const Scenario& scenario, const std::vector<int>& workers)
@@ -186,7 +197,7 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
         }
     }
     std::ranges::stable_sort(found, {}, &RunMark::fromS);
-    return found;
+    return withOverlapsJoined(found);
 }
 
 std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario& experiment)
@@ -328,6 +339,9 @@ QString RunTexts::standing(const LabRun& run)
     }
     switch (run.targetOutcome()) {
     case TargetOutcome::reached:
+        if (run.stepName.empty()) {
+            return tr("%1, the workers reached %2 after %3.").arg(manner(run), target, cost(run, *run.toTarget()));
+        }
         return tr("%1: %2 after %3.").arg(shortName(run), target, evaluationTime(run, run.toTarget()->seconds));
     case TargetOutcome::lost:
         return tr("%1: %2 reached, but lost again.").arg(shortName(run), target);
@@ -355,25 +369,32 @@ QString RunTexts::result(const LabRun& run)
     return sentences.join(u' ');
 }
 
-QString RunTexts::achievement(const LabRun& run)
+QString RunTexts::manner(const LabRun& run)
 {
     const bool isAlone = !findProtocol(run.scenario.protocol.id)->exchanges && !isCentralized(run.scenario.protocol);
-    const QString how = isAlone ? tr("Alone") : tr("With %1").arg(shortName(run));
+    return isAlone ? tr("Alone") : tr("With %1").arg(shortName(run));
+}
+
+QString RunTexts::cost(const LabRun& run, const Transfer& used)
+{
+    const QString time = evaluationTime(run, used.seconds);
+    return used.bytes > 0 ? tr("%1 and %2 of traffic").arg(time, byteCountText(used.bytes)) : time;
+}
+
+QString RunTexts::achievement(const LabRun& run)
+{
+    const QString how = manner(run);
     const QString quality = percentText(run.quality());
     if (run.latest().isOwnView) {
         return tr("%1, this PC ended at %2.").arg(how, quality);
     }
-    const auto cost = [&run](const Transfer& used) {
-        const QString time = evaluationTime(run, used.seconds);
-        return used.bytes > 0 ? tr("%1 and %2 of traffic").arg(time, byteCountText(used.bytes)) : time;
-    };
     if (run.targetOutcome() == TargetOutcome::reached) {
         const QString target = compactPercentText(run.scenario.effectiveTargetAccuracy());
         return tr("%1, the workers reached %2 after %3, and ended at %4.")
-            .arg(how, target, cost(*run.toTarget()), quality);
+            .arg(how, target, cost(run, *run.toTarget()), quality);
     }
     const MetricsRow& end = run.summary->final.metrics;
-    return tr("%1, the workers ended at %2 after %3.").arg(how, quality, cost({end.timeS, end.bytesSent}));
+    return tr("%1, the workers ended at %2 after %3.").arg(how, quality, cost(run, {end.timeS, end.bytesSent}));
 }
 
 QString RunTexts::exportedModel(const LabRun& run)

@@ -60,6 +60,8 @@ public:
     static QString lossShare(double share);
 
 private:
+    static QString manner(const LabRun& run);  ///< Begins a sentence, as "With GoSGD" or "Alone" does.
+    static QString cost(const LabRun& run, const Transfer& used);
     static QString achievement(const LabRun& run);
     /// States the score of the model that Export saves, if it differs much from the workers' own. Otherwise it is
     /// empty.
