@@ -95,7 +95,7 @@ Grade gradeRule(const LessonStep& exercise, const std::string& rule, const Datas
     if (!grade.hasPassed()) {
         grade.shortfalls.insert(
             grade.shortfalls.begin(),
-            LocalizedText{GOSSIP_TEXT("It works in the lesson's experiment, but fails in a variation of it."), {}});
+            LocalizedText{GOSSIP_TEXT("It passes the first run, but not the second one, which is varied:"), {}});
     }
     return grade;
 }

@@ -185,15 +185,18 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
 DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together)
 {
     const std::string factory(1, char('A' + kDemoShownWorker));
-    return {.headline = {endingHeadline(alone, together), {}},
-            .explanation = {GOSSIP_TEXT("Tested on %1 synthetic defects. Real ones are harder, so try your own."),
-                            {formatCount(together.defects)}},
-            .cards = {.alone = missRateCard(GOSSIP_TEXT("Each factory alone"), alone),
-                      .together = missRateCard(GOSSIP_TEXT("With gossip"), together),
-                      .rateCaption = {GOSSIP_TEXT("of the defects missed"), {}},
-                      .examplesCaption = {GOSSIP_TEXT("What Factory %1 says about the other factories’ defects"),
-                                          {factory}}},
-            .costs = gossipCosts(alone, together)};
+    return {
+        .headline = {endingHeadline(alone, together), {}},
+        .explanation =
+            {GOSSIP_TEXT(
+                 "Trained without faults, and tested on %1 synthetic defects. Real ones are harder, so try your own."),
+             {formatCount(together.defects)}},
+        .cards = {.alone = missRateCard(GOSSIP_TEXT("Each factory alone"), alone),
+                  .together = missRateCard(GOSSIP_TEXT("With gossip"), together),
+                  .rateCaption = {GOSSIP_TEXT("of the defects missed"), {}},
+                  .examplesCaption = {GOSSIP_TEXT("What Factory %1 says about the other factories’ defects"),
+                                      {factory}}},
+        .costs = gossipCosts(alone, together)};
 }
 
 Section gossipLimits(const DemoRaces& races)

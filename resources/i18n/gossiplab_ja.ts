@@ -314,10 +314,6 @@
         <translation>%1、%3で最後は%2でした。</translation>
     </message>
     <message>
-        <source>The exported model gets %1.</source>
-        <translation>エクスポートされる共同モデルは%1です。</translation>
-    </message>
-    <message>
         <source>no contact with %1, so this PC only</source>
         <translation>%1と通信できず、このPCのみの値</translation>
     </message>
@@ -340,6 +336,10 @@
     <message>
         <source>%1, the workers reached %2 after %3.</source>
         <translation>%1、%3で%2に達しました。</translation>
+    </message>
+    <message>
+        <source>That run’s exported model gets %1.</source>
+        <translation>その実行からエクスポートするモデルは%1です。</translation>
     </message>
 </context>
 <context>
@@ -7805,10 +7805,6 @@
         <translation>%1通を送りましたが、上限は%2通です。</translation>
     </message>
     <message>
-        <source>It works in the lesson&apos;s experiment, but fails in a variation of it.</source>
-        <translation>教材の実験では基準を満たしますが、条件を変えると満たしません。</translation>
-    </message>
-    <message>
         <source>%1: a variation must keep the data and the protocol of its step</source>
         <translation>%1：条件を変える場合も、データとプロトコルはそのステップと同じにしてください</translation>
     </message>
@@ -7874,7 +7870,7 @@
     </message>
     <message>
         <source>At %1 packet loss, gossip does not beat %2 or %3.</source>
-        <translation>パケット損失%1では、ゴシップ方式は%2や%3に勝てません。</translation>
+        <translation>パケット損失%1では、ゴシップ方式は%2や%3と互角です。</translation>
     </message>
     <message>
         <source>All-reduce still waits at every step, but needs fewer steps. Its small lead over gossip may be chance.</source>
@@ -7882,7 +7878,7 @@
     </message>
     <message>
         <source>Gossip %1, and %2.</source>
-        <translation>ゴシップ方式は、%1、%2でした。</translation>
+        <translation>ゴシップ方式：%1、%2</translation>
     </message>
     <message>
         <source>Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. GoSGD is an older kind of gossip, which sends to one peer at a time.</source>
@@ -7898,7 +7894,7 @@
     </message>
     <message>
         <source>of the defects missed</source>
-        <translation>不良の見逃し率</translation>
+        <translation>見逃し率（工場の平均）</translation>
     </message>
     <message>
         <source>What Factory %1 says about the other factories’ defects</source>
@@ -7939,12 +7935,8 @@
 （%2と判定）</translation>
     </message>
     <message>
-        <source>Tested on %1 synthetic defects. Real ones are harder, so try your own.</source>
-        <translation>合成画像の不良%1件での結果です。実際の不良は判別がより難しいため、自社の画像でお試しください。</translation>
-    </message>
-    <message>
         <source>In %1 such races, gossip was no faster than the usual method, in which the PCs wait for each other.</source>
-        <translation>この条件で%1回競争したところ、PCが互いを待つ一般的な方式より速くはなりませんでした。</translation>
+        <translation>この条件で事前に%1回比較したところ、PCが互いを待つ一般的な方式より速くはなりませんでした。</translation>
     </message>
     <message>
         <source>One ordinary PC per factory is enough, without a GPU.</source>
@@ -7953,6 +7945,14 @@
     <message>
         <source>%1 %</source>
         <translation>%1%</translation>
+    </message>
+    <message>
+        <source>It passes the first run, but not the second one, which is varied:</source>
+        <translation>1回目は合格ですが、条件を変えた2回目は不合格です：</translation>
+    </message>
+    <message>
+        <source>Trained without faults, and tested on %1 synthetic defects. Real ones are harder, so try your own.</source>
+        <translation>障害なしで学習し、合成画像の不良%1件で試した結果です。実際の不良はより難しいため、自社の画像でお試しください。</translation>
     </message>
 </context>
 <context>
@@ -8585,11 +8585,11 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Without loss</source>
-        <translation>損失なしの回線へ</translation>
+        <translation>安定した回線へ</translation>
     </message>
     <message>
         <source>With loss</source>
-        <translation>損失ありの回線へ</translation>
+        <translation>不安定な回線へ</translation>
     </message>
     <message>
         <source>Live: a race with a fresh seed, which gossip may lose.</source>
@@ -8602,10 +8602,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Gossip</source>
         <translation>ゴシップ方式</translation>
-    </message>
-    <message>
-        <source>Correct answers [%]</source>
-        <translation>正解率［%］</translation>
     </message>
     <message>
         <source>Live: during a cut, Factory B works alone on both sides.</source>
@@ -8625,11 +8621,11 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>All are back. The weakest factory ends with %1 correct answers.</source>
-        <translation>全工場が復旧しました。最も低い工場の最終的な正解率は%1です。</translation>
+        <translation>復旧しました。最終的な正解率は、最も低い工場で%1です。</translation>
     </message>
     <message>
         <source>All are back, and learn from each other again.</source>
-        <translation>全工場が復旧し、再び互いに学んでいます。</translation>
+        <translation>復旧し、再び全工場が学び合っています。</translation>
     </message>
     <message>
         <source>Live: gossip was first in this race. Another may go the other way.</source>
@@ -8637,7 +8633,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Live: gossip was second in this race. Another may go the other way.</source>
-        <translation>実演：今回はゴシップ方式が後でした。逆になることもあります。</translation>
+        <translation>実演：今回はAll-reduceが先でした。逆になることもあります。</translation>
     </message>
     <message>
         <source>Alone, the factories take %1 of the defects for good parts.</source>
@@ -8661,11 +8657,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>With gossip, the factories learn from each other.</source>
-        <translation>ゴシップ方式では、工場どうしが互いに学びます。</translation>
-    </message>
-    <message>
-        <source>What happens when a link breaks?</source>
-        <translation>回線が切れると、どうなるでしょうか。</translation>
+        <translation>ゴシップ方式では、工場どうしが学び合います。</translation>
     </message>
     <message>
         <source>The factories are still training…</source>
@@ -8673,7 +8665,19 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>No factory waits, but while they are apart, they can forget each other’s defects.</source>
-        <translation>どの工場も待たずに学習を続けますが、離れている間は他工場の不良の見分け方を忘れることがあります。</translation>
+        <translation>稼働中の工場は待たずに学習を続けますが、通信できない間は他工場の不良の見分け方を忘れることがあります。</translation>
+    </message>
+    <message>
+        <source>Correct answers</source>
+        <translation>正解率</translation>
+    </message>
+    <message>
+        <source>Live: neither reached the target in this race.</source>
+        <translation>実演：今回はどちらも目標に届きませんでした。</translation>
+    </message>
+    <message>
+        <source>What happens when a link or a PC fails?</source>
+        <translation>回線やPCに障害が起きると、どうなるでしょうか。</translation>
     </message>
 </context>
 <context>
@@ -9807,7 +9811,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Each worker’s own model, on the same test images.</source>
-        <translation>同じテスト画像を、それぞれのモデルで判定した結果です。</translation>
+        <translation>同じテスト画像を、それぞれのモデルで判定します。</translation>
     </message>
     <message>
         <source>Dots are messages. Click a worker for its numbers.</source>
@@ -11137,6 +11141,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>unknown</source>
         <translation>不明</translation>
+    </message>
+    <message>
+        <source>The target is reached when two tests in a row meet it.</source>
+        <translation>テストで2回続けて目標以上になると、到達とみなします。</translation>
     </message>
 </context>
 <context>

@@ -27,7 +27,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kLabRefreshMs = 100;
-constexpr Px kSidebarWidth(270);
+constexpr Px kSidebarWidth(280);
 
 void openAndDeleteOnClose(QDialog* dialog)
 {
@@ -120,9 +120,13 @@ QWidget* LabPage::makeRunRow()
     row->setSpacing(8);
     row->addWidget(m_runs, 1);
     row->addSpacing(16);
-    for (QPushButton* button : {m_inspect, m_exportModel, m_exportCsv}) {
-        row->addWidget(button, 0, Qt::AlignTop);
-    }
+    row->addWidget(m_inspect, 0, Qt::AlignTop);
+    // Side by side, the buttons would leave no room for the names of the runs in a small window.
+    auto* exports = new QVBoxLayout;
+    exports->addWidget(m_exportModel);
+    exports->addWidget(m_exportCsv);
+    exports->addStretch();
+    row->addLayout(exports);
     return m_runRow;
 }
 

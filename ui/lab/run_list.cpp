@@ -107,6 +107,8 @@ void RunList::refresh()
     QStringList titles = {tr("Run"), qualityTitle(shown)};
     titles << costTitles(shown, hasTarget) << tr("Idle time");
     setHorizontalHeaderLabels(titles);
+    horizontalHeader()->setToolTip(hasTarget ? tr("The target is reached when two tests in a row meet it.")
+                                             : QString());
     setColumnHidden(columnCount() - 1, std::ranges::none_of(m_lab.history().runs(), hasVisiblyWaited));
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
     setRowCount(int(m_lab.history().runs().size()));

@@ -46,6 +46,7 @@ private Q_SLOTS:
     {
         handIn("budget/good/rule.lua", bundledRule("budget"));
         handIn("budget/lazy.lua", bundledRule("start"));
+        handIn("budget/lucky.lua", bundledRule("copy"));
         handIn("budget/greedy.lua", bundledRule("budget").replace("50", "10"));
         handIn("budget/easier.json",
                R"({"evaluation": {"goal": 0.1}, "protocol": {"id": "rule", "script": "function on_start() end"}})");
@@ -57,7 +58,7 @@ private Q_SLOTS:
         QVERIFY(QDir().mkpath(m_folder.filePath("budget/nothing")));
 
         const QMap<QString, QString> rows = grade("budget");
-        QCOMPARE(rows.size(), 10);
+        QCOMPARE(rows.size(), 11);
         for (const QString& name : rows.keys()) {
             const bool isGood = name == "good/rule.lua";
             QVERIFY2(rows[name].startsWith(isGood ? "yes," : "no,") && rows[name].endsWith(',') == isGood,
@@ -65,6 +66,7 @@ private Q_SLOTS:
         }
         QVERIFY(rows["greedy.lua"].contains("It sends 600 messages, but the budget is 120."));
         QVERIFY(rows["lazy.lua"].contains("80 % is needed") && rows["easier.json"].contains("80 % is needed"));
+        QVERIFY(rows["lucky.lua"].contains("not the second one"));
         QVERIFY(rows["typo.lua"].contains("Line 2"));
     }
 
@@ -85,7 +87,7 @@ private Q_SLOTS:
         handIn("attack/knows.lua", bundledRule("attack").replace("norm(x_j - x) < 0.5 * norm(x)", knows));
         const QMap<QString, QString> rows = grade("attack");
         QVERIFY(rows["good.lua"].startsWith("yes,"));
-        QVERIFY2(rows["knows.lua"].contains("fails in a variation"), qPrintable(rows["knows.lua"]));
+        QVERIFY2(rows["knows.lua"].contains("not the second one"), qPrintable(rows["knows.lua"]));
     }
 
     void mistakesOfTheLecturerAreNamed()

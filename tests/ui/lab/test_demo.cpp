@@ -106,7 +106,7 @@ private Q_SLOTS:
         QVERIFY(shows(byteCountText(lab.history().selected()->summary->final.metrics.bytesSent)));
         QVERIFY(!shows("You do not trust"));
         user::click(page, "When gossip does not help");
-        QVERIFY(shows("You do not trust"));
+        QVERIFY(shows("You do not trust") && !shows("Together, the factories find"));
         QSignalSpy saved(&demo, &DemoSession::handoutFinished);
         demo.saveHandout(folder.filePath("missing/handout.pdf"));
         QVERIFY(saved.wait(kPatienceMs) && shows("Cannot write"));

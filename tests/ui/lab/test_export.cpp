@@ -5,6 +5,7 @@
 #include "tests/ui/support/python_csv.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
+#include "ui/lab/session/examples.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -97,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(contentOf(lab.path("a.events.csv")), contentOf(run->folder + "/events.csv"));
     }
 
-    void theModelFromBeforeALossIsOffered()
+    void theModelFromBeforeALossIsNotOfferedIfItIsWorse()
     {
         TinyLab lab;
         Scenario scenario = TinyLab::training(400);
@@ -108,11 +109,22 @@ private Q_SLOTS:
         crash.atS = 0.25;
         crash.workers = {1};
         const LabRunPtr run = lab.finishedRun(scenario);
+        QVERIFY(run->summary->beforeLoss && run->summary->beforeLoss->score <= run->summary->beforeLoss->finalScore);
+        QVERIFY(contentOf(exportTo(Kind::model, run, lab.path("final.onnx")).path) ==
+                contentOf(run->folder + "/model.onnx"));
+    }
+
+    void theModelFromBeforeALossIsOfferedIfItIsBetter()
+    {
+        TinyLab lab;
+        const Settings lostFactory = {"clock=simulated", "workers.step_ms=15", "stop.seconds=5",
+                                      R"(faults=[{"at_s": 3, "kind": "crash", "workers": [2]}])"};
+        const LabRunPtr run = lab.finishedRun(bundledScenario("lab-factories")->with(lostFactory)->scenario());
         const auto exportChoosing = [&](const QString& button) {
             QTimer::singleShot(0, this, [button] { user::click(*QApplication::activeModalWidget(), button); });
             return contentOf(exportTo(Kind::model, run, lab.path(button + ".onnx")).path);
         };
-        QVERIFY(run->summary->beforeLoss);
+        QVERIFY(run->summary->hasWarning(RunWarning::forgetting));
         QVERIFY(exportChoosing("Model from before the failure") == contentOf(run->folder + "/before-loss.onnx"));
         QVERIFY(exportChoosing("Final model") == contentOf(run->folder + "/model.onnx"));
     }

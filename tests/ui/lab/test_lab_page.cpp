@@ -694,7 +694,7 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Example", "Three factories");
         QCOMPARE(runs().rowCount(), 1);
-        QCOMPARE(runs().item(0, 0)->text(), "#1 Server: EASGD");
+        QCOMPARE(runs().item(0, 0)->text(), "#1 EASGD");
     }
 
     void aLoneFactoryKeepsItsOwnClasses()

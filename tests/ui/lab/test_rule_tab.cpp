@@ -116,7 +116,7 @@ private Q_SLOTS:
             startWithTheKeyboard();
             QVERIFY(!showsEditor());
         }
-        QCOMPARE(runNames(), QStringList({"Your rule, version 1", "Your rule, version 2", "Gossip: GoSGD"}));
+        QCOMPARE(runNames(), QStringList({"Your rule, version 1", "Your rule, version 2", "GoSGD"}));
         user::click(window(), "Rule");
         pick("Versions…", "Your rule, version 1");
         QCOMPARE(editor().toPlainText(), idleRule(1));

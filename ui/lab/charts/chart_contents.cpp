@@ -227,11 +227,13 @@ report::LineFigure ChartContents::values() const
 {
     report::LineFigure figure = m_common;
     for (const LabRunPtr& run : m_lab.history().shownRuns()) {
+        // In a race, one curve of each run carries its name. That of a crashed worker ends too early for it.
+        bool needsName = !run->opponent.expired();
         for (const SeriesBuffer& curve : run->curves().values) {
-            // In a race, one curve of each run carries its name.
             QString name;
-            if (!run->opponent.expired() && &curve == &run->curves().values.back()) {
+            if (needsName && curve.newest()) {
                 name = curveNameOf(*run);
+                needsName = false;
             }
             addCurve(figure, curve, solidCurveStyle(run->color, kHairlineWidth, name));
         }

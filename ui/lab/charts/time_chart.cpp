@@ -212,6 +212,7 @@ void TimeChart::drawTargetLabel(QPainter& painter) const
     }
     const double rowHeight = scaled(kLineLabelHeight);
     const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
+    painter.setFont(uiFont(int(kChartTextSize * m_magnification)));
     painter.setPen(theme().muted);
     drawOnBackdrop(painter, {plotRect().left() + scaled(4.0), y - rowHeight / 2.0 - 1.0},
                    tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));

@@ -174,6 +174,7 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
     column->addLayout(makeFooter());
 
     addShortcuts();
+    connect(m_result, &DemoResultView::limitsToggled, this, &DemoPage::showScene);
     connect(m_result, &DemoResultView::ownDataRequested, this, &DemoPage::ownDataRequested);
     connect(m_result, &DemoResultView::raceRequested, this, [this] { m_demo.goTo(DemoScene::race); });
     connect(&m_demo, &DemoSession::changed, this, &DemoPage::showScene);
@@ -373,7 +374,7 @@ void DemoPage::showScene()
     if (scene == DemoScene::race) {
         showMeasuredRaces();
     } else {
-        m_chartTitle->setText(tr("Correct answers [%]"));
+        m_chartTitle->setText(tr("Correct answers"));
     }
     refreshFromRuns();
 }
@@ -461,6 +462,10 @@ QString DemoPage::liveRaceSentence()
     // Each start loads the scenario anew, so the history holds only the two runs of this race.
     const LabRun& gossipRun = *runs[0];
     const LabRun& rivalRun = *runs[1];
+    const auto hasMissed = [](const LabRunPtr& run) { return run->summary && !run->toTarget(); };
+    if (std::ranges::all_of(runs, hasMissed)) {
+        return tr("Live: neither reached the target in this race.");
+    }
     if (!gossipRun.faults().empty()) {
         return tr("Live: during a cut, Factory B works alone on both sides.");
     }
@@ -513,11 +518,14 @@ DemoPage::SceneTexts DemoPage::sceneTexts()
     case DemoScene::together:
         return togetherTexts();
     case DemoScene::breakIt:
-        return {tr("What happens when a link breaks?"), faultSentence()};
+        return {tr("What happens when a link or a PC fails?"), faultSentence()};
     case DemoScene::race:
         return {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))};
     case DemoScene::result:
         break;
+    }
+    if (m_result->showsLimits()) {
+        return {engineText(m_demo.limits().title), {}};
     }
     if (const std::optional<report::DemoEnding> ending = m_demo.ending()) {
         return {engineText(ending->headline), engineText(ending->explanation)};

@@ -44,7 +44,7 @@ QString demoLine(const QString& text, double size, const QColor& color = theme()
 QString limitsHtml(const report::Section& limits)
 {
     const QString spacer = demoLine(QStringLiteral("&nbsp;"), 14);
-    QString text = demoLine(engineText(limits.title), 26, theme().slowText);
+    QString text;
     for (const report::Block& block : limits.blocks) {
         const std::vector<LocalizedText>& item = std::get<report::Paragraph>(block).sentences;
         text += spacer + demoLine(engineText(item.front()), 22, theme().ink) + demoLine(engineText(item.back()), 19);
@@ -188,7 +188,7 @@ QLayout* DemoResultView::makeButtons()
     m_showLimits->setCheckable(true);
     connect(ownData, &QPushButton::clicked, this, &DemoResultView::ownDataRequested);
     connect(m_save, &QPushButton::clicked, this, &DemoResultView::saveHandout);
-    connect(m_showLimits, &QPushButton::toggled, this, &DemoResultView::refresh);
+    connect(m_showLimits, &QPushButton::toggled, this, &DemoResultView::limitsToggled);
     connect(race, &QPushButton::clicked, this, &DemoResultView::raceRequested);
     connect(&m_demo, &DemoSession::handoutFinished, saved, &QLabel::setText);
     auto* row = new QHBoxLayout;
@@ -201,14 +201,21 @@ QLayout* DemoResultView::makeButtons()
     return row;
 }
 
+bool DemoResultView::showsLimits() const
+{
+    return m_showLimits->isChecked();
+}
+
 void DemoResultView::refresh()
 {
-    const bool showsLimits = m_showLimits->isChecked();
     const report::Section limits = m_demo.limits();
-    m_showLimits->setText(showsLimits ? tr("Back to the result") : engineText(limits.title));
+    m_showLimits->setText(showsLimits() ? tr("Back to the result") : engineText(limits.title));
     m_limits->setText(limitsHtml(limits));
-    m_limits->setVisible(showsLimits);
-    m_cards->setVisible(!showsLimits);
+    m_limits->setVisible(showsLimits());
+    m_cards->setVisible(!showsLimits());
+    for (QLabel* cost : m_costs) {
+        cost->setVisible(!showsLimits());
+    }
 
     const std::optional<report::DemoEnding> ending = m_demo.ending();
     m_save->setEnabled(ending.has_value());

@@ -38,8 +38,10 @@ public:
     explicit DemoResultView(DemoSession& demo, QWidget* parent = nullptr);
 
     void refresh();
+    [[nodiscard]] bool showsLimits() const;
 
 Q_SIGNALS:
+    void limitsToggled();  ///< The view then needs a refresh(), and another headline.
     void ownDataRequested();
     void raceRequested();
 

@@ -157,10 +157,10 @@ void RunExporter::reportOutcome(const QString& path, const Result<std::vector<Lo
     Q_EMIT exported(path, warnings);
 }
 
-/// Asks only if the run has kept a model from before a loss of workers. Returns nullopt if the user cancels.
+/// Asks only if the run had a better model before a loss of workers. Returns nullopt if the user cancels.
 std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
 {
-    if (!run.summary || !run.summary->beforeLoss) {
+    if (!run.summary || !run.summary->beforeLoss || !run.summary->hasWarning(RunWarning::forgetting)) {
         return ModelChoice();
     }
     QMessageBox box(QMessageBox::Question, tr("Export the model"), engineText(describeLoss(*run.summary->beforeLoss)),

@@ -268,7 +268,7 @@ QString RunTexts::evaluationTime(const LabRun& run, double timeS)
 
 QString RunTexts::name(const LabRun& run)
 {
-    QStringList found = {run.rule ? run.rule->name() : protocolName(run.scenario.protocol.id)};
+    QStringList found = {shortName(run)};
     if (run.scenario.clock == Clock::distributed) {
         found << tr("on %1 PCs").arg(run.scenario.nodes.hosts.size());
     }
@@ -404,7 +404,7 @@ QString RunTexts::exportedModel(const LabRun& run)
     if (!score || std::abs(*score - *run.quality()) < kLargeDifference) {
         return {};
     }
-    return tr("The exported model gets %1.").arg(percentText(score));
+    return tr("That run’s exported model gets %1.").arg(percentText(score));
 }
 
 QString RunTexts::state(const LabRun& run)
