@@ -27,6 +27,7 @@
 #include <QSpinBox>
 #include <QTableWidget>
 #include <QTemporaryDir>
+#include <QToolTip>
 #include <QtTest>
 
 #include <random>
@@ -166,8 +167,10 @@ private Q_SLOTS:
         QVERIFY(asked.size() == 1 && m_lab->shownSetup().run == run);
 
         const auto& accuracy = user::control<TimeChart>(*m_page, "Accuracy");
-        const QString pointed = accuracy.toolTipAt(QPointF(accuracy.width() / 2.0, 30.0));
-        QVERIFY(pointed.contains("#1") && pointed.contains('%'));
+        const QPoint nearTop(accuracy.width() / 2, 30);
+        QHelpEvent resting(QEvent::ToolTip, nearTop, accuracy.mapToGlobal(nearTop));
+        QApplication::sendEvent(accuracy.viewport(), &resting);
+        QVERIFY(QToolTip::text().contains("#1") && QToolTip::text().contains('%'));
         QVERIFY(accuracy.toolTipAt(QPointF(1.0, 1.0)).isEmpty());
         accuracy.parentWidget()->actions().constFirst()->trigger();
         QVERIFY(QGuiApplication::clipboard()->image().width() > 2 * accuracy.width());

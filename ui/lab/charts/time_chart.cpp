@@ -293,6 +293,17 @@ QString TimeChart::toolTipAt(const QPointF& position) const
     return Qt::convertFromPlainText((engineText(nearestLine->name) + u'\n' + value).trimmed());
 }
 
+/// When the pointer comes to rest, the scene would replace the value under it with its own, empty tooltip.
+bool TimeChart::viewportEvent(QEvent* event)
+{
+    if (event->type() != QEvent::ToolTip) {
+        return QChartView::viewportEvent(event);
+    }
+    const auto* help = static_cast<QHelpEvent*>(event);
+    QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), this);
+    return true;
+}
+
 void TimeChart::mousePressEvent(QMouseEvent* event)
 {
     mouseMoveEvent(event);
