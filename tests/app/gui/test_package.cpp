@@ -161,7 +161,7 @@ void TestPackage::completionAsksTheProgram()
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("study run compare list data models predict export join pcs help"));
+             QStringLiteral("study run compare list data models predict export grade join pcs help"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli compare --"))),
              optionsIn(cli(words("compare --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),

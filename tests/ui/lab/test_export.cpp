@@ -98,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(contentOf(lab.path("a.events.csv")), contentOf(run->folder + "/events.csv"));
     }
 
-    void theModelFromBeforeALossIsNotOfferedIfItIsWorse()
+    void theModelFromBeforeALossIsNotOfferedIfNothingWasForgotten()
     {
         TinyLab lab;
         Scenario scenario = TinyLab::training(400);
@@ -109,12 +109,12 @@ private Q_SLOTS:
         crash.atS = 0.25;
         crash.workers = {1};
         const LabRunPtr run = lab.finishedRun(scenario);
-        QVERIFY(run->summary->beforeLoss && run->summary->beforeLoss->score <= run->summary->beforeLoss->finalScore);
+        QVERIFY(run->summary->beforeLoss && !run->summary->hasWarning(RunWarning::forgetting));
         QVERIFY(contentOf(exportTo(Kind::model, run, lab.path("final.onnx")).path) ==
                 contentOf(run->folder + "/model.onnx"));
     }
 
-    void theModelFromBeforeALossIsOfferedIfItIsBetter()
+    void theModelFromBeforeALossIsOfferedIfItIsClearlyBetter()
     {
         TinyLab lab;
         const Settings lostFactory = {"clock=simulated", "workers.step_ms=15", "stop.seconds=5",

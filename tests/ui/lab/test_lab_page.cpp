@@ -212,7 +212,7 @@ private Q_SLOTS:
         stop();
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().selected()->scenario.network.packetLoss, 0.1);
-        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 Gossip: GoSGD, 10 % packet loss", kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 GoSGD, 10 % packet loss", kPatienceMs);
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -291,7 +291,7 @@ private Q_SLOTS:
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
         QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 Local only", kPatienceMs);
-        QCOMPARE(runs().item(1, 0)->text(), "#1 Gossip: GoSGD");
+        QCOMPARE(runs().item(1, 0)->text(), "#1 GoSGD");
         QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
         runs().selectRow(1);
         QCOMPARE(m_lab->history().selected()->number, 1);
