@@ -27,7 +27,9 @@ std::vector<QByteArray> fuzz::seeds()
 {
     RunUpdate update;
     viewReader().drain(update);
-    update.delta.records.push_back({{}, {WorkerRow()}, {}});
+    Record& record = update.delta.records.emplace_back();
+    record.workers.resize(2);
+    record.workers[1].worker = 1;
     const std::string view = RunViewWriter().add(update).value();
     must(viewReader().add(withChecksum(view)));
 
