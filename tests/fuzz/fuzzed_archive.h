@@ -26,10 +26,10 @@ inline void mustBeSound(const datasets::FileListing& listing)
 }
 
 /// Makes the manifest of a source, and checks that its samples and questions are as promised.
-inline void readImages(const datasets::Source& source)
+inline void readImages(const datasets::Source& source, const ImportSpec& options = {})
 {
     const auto scan = datasets::scanImages(source, {});
-    const Result<datasets::ImageManifest> found = scan ? datasets::manifestOf(*scan, {}) : scan.error();
+    const Result<datasets::ImageManifest> found = scan ? datasets::manifestOf(*scan, options) : scan.error();
     if (!found) {
         mustBeOneSentence(found.error().message);
         return;

@@ -29,7 +29,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     static const std::shared_ptr<test::MemoryTree> folder = someFolder();
     folder->contents[kList].assign(data, data + size);
-    fuzz::readImages({folder, true, kList});
-    fuzz::readImages({folder, true});
+    // The file names never change, and guessing patterns for them would take nearly all the time.
+    ImportSpec options;
+    options.classPattern = "none";
+    options.partPattern = "none";
+    options.viewPattern = "none";
+    fuzz::readImages({folder, true, kList}, options);
+    fuzz::readImages({folder, true}, options);
     return 0;
 }
