@@ -238,7 +238,7 @@ Result<int> exportDocument(const ExportArguments& arguments)
 void offerModelBeforeLoss(const std::string& folder)
 {
     const std::optional<SummaryFile> file = readSummaryFile(folder);
-    if (file && file->summary.beforeLoss && file->summary.hasWarning(RunWarning::forgetting)) {
+    if (file && file->summary.beforeLoss) {
         const std::string why = describeLoss(*file->summary.beforeLoss).str();
         printDiagnostic("Note: this is the final model. " + why + " For the earlier one, add --model before-loss.",
                         kExitDone);
