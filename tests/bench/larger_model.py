@@ -18,11 +18,12 @@ NETWORKS = {"100 Mbit/s, 5 ms": [],
 HIDDEN = [{"kind": "linear", "units": 346, "init": "he"}, {"kind": "relu"}]
 LARGE = "model.layers=" + json.dumps([*HIDDEN, *HIDDEN, {"kind": "linear", "units": 2}])
 LARGE_MB = 4e-6 * 121794
+LEARNING_RATE = "training.learning_rate=0.1"  # The playground's own is tuned for the small model.
 
 
 def execute(cli, arguments, settings):
     """Runs a command on the playground, and returns its CPU seconds and the rows of its tables by their names."""
-    options = [word for setting in settings for word in ("--set", setting)]
+    options = [word for setting in [LEARNING_RATE, *settings] for word in ("--set", setting)]
     with tempfile.TemporaryDirectory() as parent:
         folder = Path(parent) / "out"
         before = resource.getrusage(resource.RUSAGE_CHILDREN)

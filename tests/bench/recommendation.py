@@ -17,6 +17,7 @@ from tuned import compare, values_of
 GRID_SEEDS = list(range(201, 207))
 FINAL_SEEDS = list(range(301, 331))
 T_QUANTILE = 2.045  # For a 95 % interval with the 29 degrees of freedom of FINAL_SEEDS.
+UNTUNED_RATE = "training.learning_rate=0.1"  # A search that started from the playground's tuned rate would have it too easy.
 
 SHARES = [0.03, 0.1, 0.3, 1]
 PERIODS = [1, 3, 10, 30, 100]
@@ -91,7 +92,7 @@ def main():
     for number, (name, (scenario, settings, protocols, learning_rates)) in enumerate(CASES.items()):
         out = arguments.out / str(number)
         common = {"scenario": scenario, "set": settings}
-        search = compare(cli, {**common, "protocols": protocols, "tune": True}, out / "search")
+        search = compare(cli, {**common, "set": [*settings, UNTUNED_RATE], "protocols": protocols, "tune": True}, out / "search")
         grid = compare(cli, {**common, "variants": list(grid_variants(protocols, learning_rates)), "seeds": GRID_SEEDS}, out / "grid")
         chosen = next(row for row in search["variants"] if row["variant"] == search["recommended"])
         print_row(cli, common, name, chosen, fastest(grid["variants"]), out)
