@@ -115,7 +115,8 @@ verdict() {
 
 # try_package RECIPE...: the column of the package. Afterwards the system at hand is the second one.
 try_package() {
-    if ! { inside cmake --build --preset release --target deb && cp "$bare$source"/build/release/gossiplab_*.deb "$logs/$system.deb"; } >>"$log" 2>&1; then
+    if ! { inside apt-get install --yes dpkg-dev file && inside cmake --build --preset release --target deb &&
+        cp "$bare$source"/build/release/gossiplab_*.deb "$logs/$system.deb"; } >>"$log" 2>&1; then
         echo "not made"
     elif ! { make_system "$@" && mkdir -p "$bare$source" && cp tests/try_package.sh "$logs/$system.deb" "$bare$source"; } >>"$log" 2>&1; then
         echo "not tried: debootstrap failed"
