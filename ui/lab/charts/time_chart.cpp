@@ -293,14 +293,18 @@ QString TimeChart::toolTipAt(const QPointF& position) const
     return Qt::convertFromPlainText((engineText(nearestLine->name) + u'\n' + value).trimmed());
 }
 
+void TimeChart::showToolTipAt(const QPoint& position)
+{
+    QToolTip::showText(viewport()->mapToGlobal(position), toolTipAt(position), this);
+}
+
 /// When the pointer comes to rest, the scene would replace the value under it with its own, empty tooltip.
 bool TimeChart::viewportEvent(QEvent* event)
 {
     if (event->type() != QEvent::ToolTip) {
         return QChartView::viewportEvent(event);
     }
-    const auto* help = static_cast<QHelpEvent*>(event);
-    QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), this);
+    showToolTipAt(static_cast<QHelpEvent*>(event)->pos());
     return true;
 }
 
@@ -315,7 +319,7 @@ void TimeChart::mouseMoveEvent(QMouseEvent* event)
         const QRectF plot = plotRect();
         Q_EMIT timePicked(m_axes.x.high * std::clamp((event->position().x() - plot.left()) / plot.width(), 0.0, 1.0));
     } else {
-        QToolTip::showText(event->globalPosition().toPoint(), toolTipAt(event->position()), this);
+        showToolTipAt(event->pos());
     }
 }
 

@@ -55,6 +55,7 @@ protected:
 private:
     void placeAxes();
     void updateSeries();
+    void showToolTipAt(const QPoint& position);
     [[nodiscard]] FaultLabels faultLabels() const;
     [[nodiscard]] QList<QPointF> seriesPoints(const report::Line& line) const;
     [[nodiscard]] bool hasLabels() const { return m_labelWidth > 0; }
