@@ -18,6 +18,11 @@ HELP
 fi
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
+if [[ $# -ne 0 ]] && ! compgen -G 'build/gossiplab-*-linux-x86_64.tar.gz' >/dev/null; then
+    echo "The test needs the Linux tarball. Run app/packaging/make-tarball.sh first." >&2
+    exit 2
+fi
+
 system=$PWD/build/windows-system
 mirror=${DEBIAN_MIRROR:-http://deb.debian.org/debian}
 packages=(g++-mingw-w64-ucrt64 cmake ninja-build make pkgconf autoconf automake libtool nasm ccache dpkg-dev python3-pip zip unzip
