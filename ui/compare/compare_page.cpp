@@ -183,13 +183,16 @@ void ComparePage::exportResult()
 /// Returns true if the sidebar describes another example, another network or other faults than the result had.
 bool ComparePage::hasLabMovedOn() const
 {
+    if (!m_shown) {
+        return false;
+    }
     const Result<ScenarioDocument> document = m_lab.shownSetup().document;
-    if (!m_shown || !document) {
+    if (!document) {
         return false;
     }
     const Scenario& present = document->scenario();
     const Scenario& compared = m_shown->plan.scenario.scenario();
-    return present.name != compared.name || present.faults.size() != compared.faults.size() ||
+    return present.name != compared.name || present.faults != compared.faults ||
            RunTexts::network(present) != RunTexts::network(compared);
 }
 

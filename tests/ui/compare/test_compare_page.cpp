@@ -113,6 +113,7 @@ private Q_SLOTS:
     void initTestCase() { setRunsFolder(m_folder.path()); }
     void everyQuestionCanBeAskedOfEveryExample();
     void aRaceGivesTheVerdictAndTableOfTheEngine();
+    void aResultSaysThatTheLabHasOtherFaults();
     void theLabsRuleIsComparedWithAnEarlierVersion();
     void luckIsAboutTheLabsRace();
     void aRepeatedRaceEndsAtTheTargetAndItsChartAgrees();
@@ -171,6 +172,24 @@ void TestComparePage::aRaceGivesTheVerdictAndTableOfTheEngine()
 
     QVERIFY(!rig.shows("present setup"));
     QCOMPARE(rig.lab.settings().setField("network.latency_ms", "77"), QString());
+    QVERIFY(rig.shows("present setup"));
+}
+
+void TestComparePage::aResultSaysThatTheLabHasOtherFaults()
+{
+    const auto crashing = [](int worker) {
+        Fault crash;
+        crash.atS = 1.0 / 3.0;  // The result is read from a folder, which must not round this time.
+        crash.workers = {worker};
+        return *ScenarioDocument(tinyScenario()).withFaults({crash});
+    };
+    Rig rig;
+    rig.lab.load(crashing(0));
+    rig.lab.settings().setRivalProtocol("isolated");
+    QVERIFY(rig.compare());
+    QVERIFY(!rig.shows("present setup"));
+
+    rig.lab.load(crashing(1));
     QVERIFY(rig.shows("present setup"));
 }
 
