@@ -18,8 +18,10 @@ HELP
 fi
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
-if [[ $# -ne 0 ]] && ! compgen -G 'build/gossiplab-*-linux-x86_64.tar.gz' >/dev/null; then
-    echo "The test needs the Linux tarball. Run app/packaging/make-tarball.sh first." >&2
+version=$(grep -oP '^project\(GossipLab VERSION \K\S+' CMakeLists.txt)
+tarball=build/gossiplab-$version-linux-x86_64.tar.gz
+if [[ $# -ne 0 && ! -e $tarball ]]; then
+    echo "The test needs $tarball. Run app/packaging/make-tarball.sh first." >&2
     exit 2
 fi
 

@@ -284,7 +284,7 @@ void TestSettings::aDerivedScenarioKeepsTheRestOfItsDocument()
         const ScenarioDocument merged = documentFrom(document.withValuesOf(derived)->json());
         QCOMPARE(toJson(merged.scenario()), toJson(derived));
         if (derived.protocol.id != "diloco") {
-            QCOMPARE(Json::parse(merged.json())["protocol_overrides"]["diloco"]["tau"], Json(77));
+            QCOMPARE(Json::parse(merged.json())["protocol_overrides"]["diloco"]["tau"].get<int>(), 77);
         }
     }
 }
