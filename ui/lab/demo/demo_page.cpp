@@ -9,7 +9,6 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"
-#include "ui/lab/charts/timeline.h"
 #include "ui/lab/demo/demo_views.h"
 #include "ui/lab/demo/problem_view.h"
 #include "ui/lab/map/worker_map.h"
@@ -147,7 +146,6 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
              new WorkerMap(m_demo.lab(DemoRun::broken))},
       m_cards{new RaceCard, new RaceCard},
       m_chart(new TimeChart(tr("Correct answers over time"), kDemoLabelWidth, kDemoMagnification)),
-      m_timeline(new Timeline(Timeline::Size::large)),
       m_result(new DemoResultView(m_demo))
 {
     setRole(this, "sheet");
@@ -257,7 +255,6 @@ QWidget* DemoPage::makeRunView()
     right->addWidget(m_chart, 1);
     right->addWidget(m_raceCounts);
     right->addWidget(m_conditions);
-    right->addWidget(m_timeline);
     right->addLayout(buttons);
     auto* view = new QWidget;
     auto* row = new QHBoxLayout(view);
@@ -355,7 +352,6 @@ void DemoPage::showScene()
     m_views->setCurrentIndex(viewOfScene(scene));
     // The maps are in the order of their scenes, and the race's cards follow them.
     m_subjects->setCurrentIndex(std::min(int(scene) - int(DemoScene::alone), int(m_maps.size())));
-    m_timeline->setVisible(scene == DemoScene::breakIt);
     m_raceCounts->setVisible(scene == DemoScene::race);
     m_conditions->setVisible(scene == DemoScene::race);
     m_network->setVisible(scene == DemoScene::race);
@@ -400,9 +396,9 @@ void DemoPage::refreshFromRuns()
         return;
     }
     refreshFaultButtons();
-    const std::vector<LabRunPtr> runs = m_demo.shownLab().history().shownRuns();
     if (scene == DemoScene::race) {
         m_liveTitle->setText(liveRaceSentence());
+        const std::vector<LabRunPtr> runs = m_demo.shownLab().history().shownRuns();
         for (std::size_t i = 0; i < runs.size(); ++i) {
             m_cards[i]->showRun(runs[i]);
         }
@@ -414,7 +410,6 @@ void DemoPage::refreshFromRuns()
     m_chart->setFigure(trainingFigure());
     if (scene == DemoScene::breakIt) {
         m_explanation->setText(faultSentence());
-        m_timeline->setRuns(runs);
     }
 }
 

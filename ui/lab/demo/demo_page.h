@@ -18,7 +18,6 @@ namespace gossip::ui {
 class WorkerMap;
 class DemoResultView;
 class RaceCard;
-class Timeline;
 class TimeChart;
 enum class LabFault;
 
@@ -78,7 +77,6 @@ private:
     std::array<WorkerMap*, 3> m_maps;
     std::array<RaceCard*, 2> m_cards;
     TimeChart* m_chart;
-    Timeline* m_timeline;
     DemoResultView* m_result;
     QPushButton* m_network = nullptr;
     QPushButton* m_disconnect = nullptr;
