@@ -5,7 +5,6 @@ find_package(CLI11 REQUIRED)
 gossip_add_module(gossip_cli_common cli/common MODULES gossip_compare gossip_study gossip_lessons LIBRARIES gossip::utf8proc)
 target_include_directories(gossip_cli_common PUBLIC .)
 target_link_libraries(gossip_cli_common PUBLIC CLI11::CLI11)
-target_precompile_headers(gossip_cli_common REUSE_FROM gossip_headers_cold)
 
 file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/commands/*.h)
 add_executable(gossiplab-cli ${cli_sources})
