@@ -353,6 +353,8 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
         if (isAffected) {
             connection.isBroken = true;
             connection.descriptor = -1;
+            // If the connection had ended before we heard of its start, this refers to an unrelated socket.
+            connection.tcp = {};
             m_lastMaintenanceS = 0.0;  // Makes the maintenance due at once.
         }
     }

@@ -186,6 +186,48 @@ private Q_SLOTS:
         QVERIFY(!stale->isBroken && !slower->isBroken);
     }
 
+    /// The member hears of its connection only after ZeroMQ has closed it and the system has reused the descriptor.
+    void aRefusedConnectionDoesNotEndAnother()
+    {
+        Rig rig;
+        Socket refuser(rig.context, zmq::socket_type::router);  // It lacks encryption, so every handshake fails.
+        refuser.configureForNetwork();
+        QVERIFY(refuser.bind("tcp://127.0.0.1:*"));
+        const std::string address = refuser.lastEndpoint().substr(std::string_view("tcp://").size());
+        const std::vector<Member> members = {{"A", NodeMembership::create().ownKey()}, {"B", rig.b.ownKey()}};
+        const std::unique_ptr<EncryptedMesh> member = std::move(*EncryptedMesh::open(
+            {.folder = rig.folder, .membership = {rig.b.secret, members, address, true}, .port = 0}));
+        const auto hasEvent = [&refuser](int kind) {
+            return refuser.nextEvent().value_or(Socket::Event()).kind == kind;
+        };
+        const auto hasDialed = [&] {
+            member->receive(0.0);
+            Socket::waitFor({&refuser}, 0.1);
+            return hasEvent(ZMQ_EVENT_ACCEPTED);
+        };
+
+        Socket server(rig.context, zmq::socket_type::dealer);
+        QVERIFY(server.bind("tcp://127.0.0.1:*"));
+        for (int i = 0; i < 8; ++i) {
+            rig.sockets.emplace_back(rig.context, zmq::socket_type::dealer).set(zmq::sockopt::reconnect_ivl, -1);
+        }
+        const auto reachesServer = [&](Socket& bystander) {
+            return bystander.send({}, "hello") && rig.until([&] { return !server.receive().empty(); });
+        };
+
+        QVERIFY(rig.until([&] { return hasEvent(ZMQ_EVENT_LISTENING); }));
+        QVERIFY(rig.until(hasDialed));
+        QVERIFY(rig.until([&] { return hasEvent(ZMQ_EVENT_DISCONNECTED); }));
+        for (Socket& bystander : rig.sockets) {
+            QVERIFY(bystander.connect(server.lastEndpoint()));
+            QVERIFY(reachesServer(bystander));
+        }
+        QVERIFY(rig.until(hasDialed));
+        for (Socket& bystander : rig.sockets) {
+            QVERIFY(reachesServer(bystander));
+        }
+    }
+
     void largeModelsAndHeadersPass()
     {
         Rig rig;
