@@ -230,6 +230,16 @@ void Recorder::resume(const std::vector<Record>& past)
     }
 }
 
+void Recorder::keepEvaluating(int worker)
+{
+    // The nodes of a distributed run compute their means from each other's rows, which a further score would change.
+    if (isDistributed()) {
+        return;
+    }
+    const Lock lock(m_watchedMutex);
+    m_watchedWorkers.insert(worker);
+}
+
 GroupSnapshot Recorder::snapshotAt(double nowS)
 {
     if (m_net || isDistributed()) {
@@ -273,6 +283,7 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
     if (scope != Scope::none && hasModelToScore) {
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
         planWorkers(snapshot, pending);
+        planWatchedWorkers(snapshot, pending);
         if (hasAllModels && !onlyValidates(pending)) {
             listIslands(snapshot, m_scenario, pending.record);
             planOutputModel(snapshot, pending);
@@ -368,6 +379,21 @@ void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending
     }
 }
 
+/// Plans the evaluation of the live workers that keepEvaluating() has named and planWorkers() has left out.
+void Recorder::planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const
+{
+    const Lock lock(m_watchedMutex);
+    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
+        const int worker = snapshot.living[i];
+        if (!m_watchedWorkers.contains(worker)) {
+            continue;
+        }
+        if (std::ranges::find(pending.workers, worker, &PlannedModel::worker) == pending.workers.end()) {
+            pending.watched.push_back(planModel(worker, snapshot.scoredModels()[i], pending));
+        }
+    }
+}
+
 void Recorder::launch(const std::shared_ptr<EvaluationJob>& job, double intervalS)
 {
     for (int thread = 0; thread < m_scheduler.threads(); ++thread) {
@@ -389,6 +415,17 @@ ScoredModel Recorder::PendingRecord::resultOf(const PlannedModel& planned) const
     return model;
 }
 
+/// Enters the test results of a local model into its worker's row.
+void Recorder::enterIntoRow(const PlannedModel& planned, PendingRecord& pending) const
+{
+    const Evaluation test = pending.job->result(*planned.test);
+    WorkerRow& row = pending.record.workers[std::size_t(planned.worker)];
+    row.testAccuracy = test.accuracy;
+    row.balancedAccuracy = test.balancedAccuracy;
+    row.exampleAnswers = answersOnExamples(test);
+    row.decisionMap = pending.job->decisionMap(*planned.test);
+}
+
 /// Enters the test results of the local models into the record of \p pending, and returns these models.
 std::vector<ScoredModel> Recorder::enterWorkerScores(PendingRecord& pending) const
 {
@@ -396,19 +433,19 @@ std::vector<ScoredModel> Recorder::enterWorkerScores(PendingRecord& pending) con
     std::vector<ScoredModel> models;
     MeanAndLowest loss;
     for (const PlannedModel& planned : pending.workers) {
+        enterIntoRow(planned, pending);
         ScoredModel& model = models.emplace_back(pending.resultOf(planned));
-        WorkerRow& row = record.workers[std::size_t(model.worker)];
-        row.testAccuracy = model.test.accuracy;
-        row.balancedAccuracy = model.test.balancedAccuracy;
-        row.exampleAnswers = answersOnExamples(model.test);
-        row.decisionMap = pending.job->decisionMap(*planned.test);
-        model.isScored = row.isScored;
+        model.isScored = record.workers[std::size_t(model.worker)].isScored;
         if (model.isScored) {
             loss.add(model.test.loss);
         }
     }
     summarizeWorkerScores(record);
     record.metrics.testLoss = loss.mean;
+    // The watched workers come after the means, so that looking at a worker does not change the run's results.
+    for (const PlannedModel& planned : pending.watched) {
+        enterIntoRow(planned, pending);
+    }
     return models;
 }
 

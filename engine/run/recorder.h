@@ -16,6 +16,7 @@
 #include <atomic>
 #include <deque>
 #include <memory>
+#include <set>
 #include <utility>
 
 namespace gossip {
@@ -65,6 +66,8 @@ public:
     [[nodiscard]] Record takeLastRecord() { return std::move(m_lastRecord).value_or(Record()); }
     /// Returns the first write error, or success if everything so far was written.
     [[nodiscard]] const Result<void>& writeStatus() const { return m_writeStatus; }
+    /// See Run::keepEvaluating(). May be called from any thread.
+    void keepEvaluating(int worker);
 
     [[nodiscard]] const metrics::TargetTracker& target() const { return m_target; }
     [[nodiscard]] const metrics::ConsensusRate& consensusRate() const { return m_consensusRate; }
@@ -103,6 +106,7 @@ private:
         std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
         bool isComplete = true;              ///< See GroupSnapshot::isComplete.
         std::vector<PlannedModel> workers;
+        std::vector<PlannedModel> watched;  ///< Further workers, whose scores enter only their own rows.
         std::optional<PlannedModel> output;
         std::optional<PlannedModel> beforeLoss;    ///< Only in the final record.
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
@@ -125,7 +129,9 @@ private:
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
     void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
+    void planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
+    void enterIntoRow(const PlannedModel& planned, PendingRecord& pending) const;
     [[nodiscard]] std::vector<ScoredModel> enterWorkerScores(PendingRecord& pending) const;
     [[nodiscard]] std::optional<double> meanValidationScore(const PendingRecord& pending) const;
     void complete(PendingRecord& pending);
@@ -159,6 +165,8 @@ private:
     double m_lastValidationScore = 0.0;    ///< The latest validation score of the output model.
     mutable Mutex m_bestMutex;
     std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);
+    mutable Mutex m_watchedMutex;
+    std::set<int> m_watchedWorkers GOSSIP_GUARDED_BY(m_watchedMutex);  ///< See keepEvaluating().
     std::optional<Record> m_lastRecord;
     double m_lastRecordS = -1.0;  ///< Time of the latest record taken.
     MetricsRow m_lastScores;      ///< The latest published row that has scores.

@@ -130,6 +130,11 @@ void Run::endFaults(const std::vector<std::uint64_t>& faultIds)
     submit(EndFaults{faultIds});
 }
 
+void Run::keepEvaluating(int worker)
+{
+    m_engine->keepEvaluating(worker);
+}
+
 void Run::drain(RunUpdate& update)
 {
     // Read the state first, so that a caller that sees an ended run has also received all of its output.

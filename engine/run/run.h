@@ -122,6 +122,10 @@ public:
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
     /// already ended are ignored.
     void endFaults(const std::vector<std::uint64_t>& faultIds);
+    /// From now on, tests the model of \p worker at every evaluation and at the end, so that its WorkerRow has scores
+    /// while it is alive. If an evaluation would have left it out, it enters no mean and no minimum. Does not block.
+    /// It has no effect for a worker that the run does not have, or on several PCs, where 64 workers are tested anyway.
+    void keepEvaluating(int worker);
 
     /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
     /// delivers its earlier records and events.

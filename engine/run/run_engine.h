@@ -75,6 +75,7 @@ public:
     void markAsStopped() { m_stopRequested = true; }
     bool runUntil(double untilS);
     void setHorizon(double untilS);
+    void keepEvaluating(int worker) { m_recorder.keepEvaluating(worker); }
     const Summary& wait();
     [[nodiscard]] bool hasEnded() const;
     [[nodiscard]] RunState state() const;
