@@ -9,7 +9,6 @@
 #include "engine/report/sites_result.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_writer.h"
-#include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
@@ -58,9 +57,11 @@ std::string conditionsText(const Scenario& resolved, const Summary& summary)
 
 std::string warningRows(const Scenario& resolved, const Summary& summary, const std::string& folder)
 {
+    const std::vector<LocalizedText> notes = report::runNotes(resolved, summary);
     std::string text;
-    for (const RunWarning warning : summary.warnings) {
-        text += summaryRow("Warning", warningName(warning) + ": " + describeWarning(warning, resolved, summary).str());
+    for (std::size_t i = 0; i < summary.warnings.size(); ++i) {
+        const RunWarning warning = summary.warnings[i];
+        text += summaryRow("Warning", warningName(warning) + ": " + notes[i].str());
         for (const Remedy& remedy : remediesFor(warning, resolved, summary)) {
             text += summaryRow("", remedyText(remedy, folder));
         }

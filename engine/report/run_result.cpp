@@ -4,6 +4,7 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/learning/data/partition.h"
 #include "engine/report/report_format.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/larger_model_run.h"
@@ -189,17 +190,23 @@ void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetri
     }
 }
 
-void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
+/// Adds the notes that say whose scores the metrics are.
+void addScoringNotes(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
 {
-    if (const std::optional<LocalizedText> note = largerModelNote(scenario)) {
-        notes.push_back(*note);
-    }
     if (const std::optional<LocalizedText> note = evaluatedWorkerNote(scenario, summary)) {
         notes.push_back(*note);
     }
     if (summary.score && summary.unscoredAttackers > 0) {
         notes.push_back({GOSSIP_TEXT("The scores are those of the honest workers. Byzantine workers left out: %1."),
                          {std::to_string(summary.unscoredAttackers)}});
+    }
+}
+
+/// Adds those of runNotes() that are not warnings.
+void addCaveats(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
+{
+    if (const std::optional<LocalizedText> note = largerModelNote(scenario)) {
+        notes.push_back(*note);
     }
     std::ranges::move(shortfallNotes(scenario, summary), std::back_inserter(notes));
     const bool shouldCommunicate = communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
@@ -252,6 +259,35 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
              formatPercent(score->lowest.value_or(score->value))}};
 }
 
+std::vector<LocalizedText> runNotes(const Scenario& scenario, const Summary& summary, const DatasetPtr& data)
+{
+    std::vector<LocalizedText> notes;
+    for (const RunWarning warning : summary.warnings) {
+        notes.push_back(describeWarning(warning, scenario, summary));
+    }
+    addCaveats(scenario, summary, notes);
+    if (!data) {
+        return notes;
+    }
+    if (const std::optional<LocalizedText> warning = partitionWarning(scenario, *data)) {
+        notes.push_back(*warning);
+    }
+    return notes;
+}
+
+std::optional<LocalizedText> partitionWarning(const Scenario& scenario, const Dataset& data)
+{
+    // Workers with very few samples harm the others only if their models are mixed in.
+    if (!communicates(scenario.protocol)) {
+        return std::nullopt;
+    }
+    const Result<ClassMatrix> counts = classCounts(scenario, data);
+    if (!counts) {
+        return std::nullopt;
+    }
+    return tinyWorkersWarning(*counts);
+}
+
 Blocks runMetrics(const Scenario& scenario, const Summary& summary)
 {
     RankedMetrics metrics;
@@ -263,7 +299,9 @@ Blocks runMetrics(const Scenario& scenario, const Summary& summary)
         metrics.key.push_back(namedValue(GOSSIP_TEXT("Consensus distance"), verbatim(finalDistanceText(summary))));
     }
     addRunTraffic(scenario, summary, metrics);
-    addRunNotes(scenario, summary, metrics.notes);
+    addScoringNotes(scenario, summary, metrics.notes);
+    const std::vector<LocalizedText> notes = runNotes(scenario, summary);
+    metrics.notes.insert(metrics.notes.end(), notes.begin() + std::ssize(summary.warnings), notes.end());
     Blocks blocks{MetricGroup{metrics.key}, MetricGroup{metrics.errors},
                   MetricGroup{.items = metrics.details, .isDetail = true}};
     addParagraph(blocks, Paragraph::Kind::note, metrics.notes);

@@ -13,11 +13,11 @@
 #include "cli/shared_options.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/learning/data/partition.h"
 #include "engine/remote/mpi/rank_run.h"
 #include "engine/remote/session/run_view.h"
+#include "engine/report/run_result.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_json.h"
@@ -148,11 +148,7 @@ void printPartitionWarnings(const Scenario& scenario, const Dataset& data)
     if (const auto warning = unusedClassesWarning(*counts, data.train.labels, data.classNames)) {
         printDiagnostic("Warning: " + warning->str(), kExitDone);
     }
-    // Workers with very few samples harm the others only if their models are mixed in.
-    if (!findProtocol(scenario.protocol.id)->exchanges) {
-        return;
-    }
-    if (const auto warning = tinyWorkersWarning(*counts)) {
+    if (const auto warning = report::partitionWarning(scenario, data)) {
         printDiagnostic("Warning: " + warning->str(), kExitDone);
     }
 }

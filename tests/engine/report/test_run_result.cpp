@@ -2,6 +2,8 @@
 // Tests the result of a run as the window, the terminal and the report word it.
 #include "engine/learning/scores/class_scores.h"
 #include "engine/report/run_result.h"
+#include "engine/run/folder/summary_json.h"
+#include "tests/engine/learning/data/labeled_dataset.h"
 
 #include <QTest>
 
@@ -35,6 +37,8 @@ private Q_SLOTS:
     void thePageSaysWhetherTheTargetWasReached();
     void thePageKeepsTheFinalAveragingApart();
     void thePageCountsErrorsFromTheConfusionMatrix();
+    void theNotesSayWhatDidNotHappenAlsoForASavedRun();
+    void theNotesWarnOfWorkersWithHardlyAnyData();
 };
 
 void TestRunResult::thePageSaysWhetherTheTargetWasReached()
@@ -77,6 +81,39 @@ void TestRunResult::thePageCountsErrorsFromTheConfusionMatrix()
              std::string("60.0 %|recall of “dent” in the local models"));
     QVERIFY(figureOf(runMetrics({}, summary), "Missed defects").starts_with("11 of 40 "));
     QVERIFY(figureOf(runMetrics({}, summary), "False alarms").starts_with("2 of 100 "));
+}
+
+void TestRunResult::theNotesSayWhatDidNotHappenAlsoForASavedRun()
+{
+    Summary summary;
+    summary.final.metrics.messagesSent = 138;
+    QVERIFY(runNotes({}, summary).empty());
+    summary.final.metrics.messagesDelivered = 20;
+    summary.warnings = {RunWarning::undelivered};
+    summary.sendAttempts = {.all = 500, .blocked = 362};
+    const Summary saved = parseSummary(summaryJson({}, summary, {})).value().summary;
+    for (const Summary& each : {summary, saved}) {
+        const std::vector<LocalizedText> notes = runNotes({}, each);
+        QCOMPARE(notes.size(), std::size_t{2});
+        QCOMPARE(notes[0].str(), std::string("Only 20 of 138 messages were delivered."));
+        QVERIFY(notes[1].str().starts_with("Full links allowed only 138 of 500 attempts to send"));
+        const Paragraph smallPrint = std::get<Paragraph>(runMetrics({}, each).back());
+        QCOMPARE(smallPrint.sentences.size(), std::size_t{1});
+        QCOMPARE(smallPrint.sentences[0].str(), notes[1].str());
+    }
+}
+
+void TestRunResult::theNotesWarnOfWorkersWithHardlyAnyData()
+{
+    Scenario scenario;
+    scenario.dataset.partition.kind = PartitionKind::quantity;
+    scenario.dataset.partition.exponent = 5.0;
+    Summary summary;
+    summary.final.metrics.messagesSent = 1;
+    const auto data = std::make_shared<Dataset>(test::labeledDataset(std::vector<std::uint16_t>(1000, 0), 2));
+    const std::vector<LocalizedText> notes = runNotes(scenario, summary, data);
+    QCOMPARE(notes.size(), std::size_t{1});
+    QVERIFY(notes[0].str().starts_with("7 of 8 workers have only"));
 }
 
 QTEST_GUILESS_MAIN(TestRunResult)
