@@ -41,7 +41,7 @@ set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report 
 # The pages. Comparisons start from the Lab's settings, and lessons run in the Lab.
 gossip_ui_module(lab/session lab/session/sources
     MODULES ${shared})
-gossip_ui_module(lab lab/charts lab/demo lab/inspect lab/map lab/playground lab/rule lab/settings
+gossip_ui_module(lab lab/charts lab/demo lab/inspect lab/map lab/playground lab/rule lab/runs lab/settings
     MODULES ${shared} gossip_ui_lab_session)
 gossip_ui_module(data data/import data/review data/study
     MODULES ${shared})

@@ -19,7 +19,12 @@ Result<void> writeLongTable(const std::string& path, std::vector<std::string> la
         const std::string rows = platform::readFile(run.folder + '/' + table, kMaxTableBytes).value_or("");
         std::size_t start = rows.find('\n') + 1;  // The first line is the header.
         for (std::size_t end = rows.find('\n', start); end != std::string::npos; end = rows.find('\n', start)) {
-            text.append(run.labels).append(1, ',').append(rows, start, end + 1 - start);
+            const std::string_view line = std::string_view(rows).substr(start, end + 1 - start);
+            text.append(run.labels).append(1, ',');
+            if (run.labelOfLine) {
+                text.append(run.labelOfLine(line)).append(1, ',');
+            }
+            text.append(line);
             start = end + 1;
         }
     }

@@ -3,7 +3,9 @@
 
 #include "engine/core/result.h"
 
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// Joins the tables of several runs into one.
@@ -13,6 +15,8 @@ namespace gossip {
 struct LabeledRun {
     std::string folder;
     std::string labels;
+    /// If set, it returns one more CSV field for a line of the run's table.
+    std::function<std::string(std::string_view line)> labelOfLine = {};
 };
 
 /// Writes the rows of the CSV file \p table of all \p runs to \p path, each after the labels of its run. This long

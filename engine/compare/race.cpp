@@ -7,6 +7,7 @@
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/run/larger_model_run.h"
 #include "engine/scenario/key_labels.h"
+#include "engine/scenario/run_settings.h"
 
 #include <algorithm>
 #include <cmath>
@@ -15,10 +16,9 @@
 
 namespace gossip {
 
-Clock raceClock(const Scenario& scenario)
+bool racesInTurn(const Scenario& scenario)
 {
-    const bool isPacedLive = scenario.clock == Clock::live && scenario.workers.stepMs > 0.0;
-    return isPacedLive ? Clock::live : Clock::simulated;
+    return paceOf(scenario) == RunPace::fullSpeed;
 }
 
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
@@ -34,7 +34,7 @@ Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, 
     GOSSIP_TRY(checkRuleOf(second.protocol));
     std::array racers{plan.firstScenario, second};
     for (Scenario& racer : racers) {
-        racer.clock = raceClock(scenario.scenario());
+        racer.clock = paceOf(scenario.scenario()) == RunPace::slowed ? Clock::live : Clock::simulated;
         racer.network.modelMb = scenario.scenario().network.modelMb;
     }
     return racers;

@@ -12,12 +12,13 @@
 /// A race runs two protocols side by side on the same scenario.
 namespace gossip {
 
-/// Returns the clock of a race on one PC. It can be live only if the workers keep to a step time. Otherwise each side
-/// would take the processor from the other.
-Clock raceClock(const Scenario& scenario);
+/// Returns true if the two runs of a race on one PC must take turns. At full speed, each would take the processor from
+/// the other.
+bool racesInTurn(const Scenario& scenario);
 
-/// Returns the scenarios of a race between the protocol of \p scenario and \p rival. They are the variants of a
-/// comparison: each has its tuned settings, and both have the same time on the raceClock().
+/// Returns the scenarios of a race between the protocol of \p scenario and \p rival, side by side. They are the
+/// variants of a comparison: each has its tuned settings, and both have the same time. They are live if the scenario
+/// is slowed, and otherwise simulated.
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data);
 

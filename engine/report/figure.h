@@ -15,7 +15,8 @@ namespace gossip::report {
 
 /// The semantic color of a chart element. `ink`, `muted` and `primary` are the theme's colors for text, secondary text
 /// and accents, and `gossip` to `centralized` are the families of protocols. The others are states of workers and
-/// links, where `resting` means rejoining or not started, and `cut` a network partition.
+/// links, where `resting` means rejoining or not started, and `cut` a network partition. The numbered ones mean
+/// nothing, and only tell apart the runs or workers of one chart.
 enum class ColorRole {
     ink,
     muted,
@@ -30,7 +31,15 @@ enum class ColorRole {
     running,
     slow,
     failed,
-    cut
+    cut,
+    series1,
+    series2,
+    series3,
+    series4,
+    series5,
+    series6,
+    series7,
+    series8
 };
 
 /// An axis of a chart. Unless it has limits, it covers zero and all values.

@@ -20,16 +20,6 @@ void setRunsFolder(const QString& folder);
 QString reserveRunFolder(gossip::FolderReservation& reservation, gossip::Scenario scenario,
                          const std::string& prefix = {}, const QString& parent = runsFolder());
 
-/// The Lab's runs count as unsaved until the user exports, opens, moves or changes them, and only this many keep their
-/// folders. The program's settings list them, so no other folder is ever deleted. The three functions below, which
-/// change that list, are thread-safe.
-inline constexpr int kMaxUnsavedRuns = 6;
-/// Lists the folder of a new run. It is not deleted while it is in use, nor if the program is killed meanwhile.
-void addUnsavedRun(const QString& folder);
-/// Ends the use of \p folder, and deletes the oldest of the unsaved runs that are no longer in use. Blocks.
-void releaseUnsavedRun(const QString& folder);
-void keepRunFolder(const QString& folder);  ///< Takes \p folder off the list.
-
 /// The parts of a generated folder name, such as study-parts-20260131T235959Z.
 struct RunFolderName {
     QString subject;  ///< The scenario's name, or the whole name if the user chose it.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/lab_controls.h"
 
-#include "engine/compare/race.h"
+#include "datasets/catalog/catalog.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/scenario/fields.h"
@@ -9,17 +9,19 @@
 #include "ui/common/cluster/node_session.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/forms/choice_box.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/common_protocols.h"
+#include "ui/lab/session/lab_data.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_comparison.h"
 #include "ui/lab/session/run_texts.h"
 #include "ui/lab/settings/network_dialog.h"
 #include "ui/lab/value_slider.h"
 
-#include <QComboBox>
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -42,9 +44,30 @@ constexpr auto kLossSliderKey = "network.loss";
 constexpr auto kLatencySliderKey = "network.latency_ms";
 constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
 
-std::string jsonString(const QString& text)
+/// The help of an item. Its tooltip shows that, or else why the item is not offered.
+constexpr int kItemHelpRole = Qt::UserRole + 1;
+
+void addChoiceItem(QComboBox* box, const QString& text, const QVariant& value, const QString& help)
 {
-    return '"' + text.toStdString() + '"';
+    box->addItem(text, value);
+    box->setItemData(box->count() - 1, help, kItemHelpRole);
+}
+
+/// \param whyNot  Empty if the item is offered.
+void offerItem(QComboBox* box, int row, const QString& whyNot)
+{
+    QStandardItem* item = static_cast<QStandardItemModel*>(box->model())->item(row);
+    const QString tip = whyNot.isEmpty() ? item->data(kItemHelpRole).toString() : whyNot;
+    item->setEnabled(whyNot.isEmpty());
+    item->setToolTip(QStringLiteral("<p>%1</p>").arg(tip.toHtmlEscaped()));  // Only rich text wraps.
+}
+
+bool isAsTheExample(const LabSettings& settings, const ScenarioDocument& example)
+{
+    const Scenario& next = settings.scenario();
+    const Scenario& original = example.scenario();
+    return next.workers.count == original.workers.count && next.protocol.id == original.protocol.id &&
+           next.dataset.partition.kind == original.dataset.partition.kind && paceOf(next) == paceOf(original);
 }
 
 /// Returns true if \p run changes the values of the sliders by itself, as a replay or a schedule of faults does.
@@ -61,14 +84,16 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
       m_lab(lab),
       m_examples(labExamples()),
       m_column(new QVBoxLayout(this)),
-      m_example(new QComboBox),
-      m_protocol(new QComboBox),
-      m_rival(new QComboBox),
+      m_example(new ChoiceBox(this)),
+      m_data(new ChoiceBox(this)),
+      m_split(new ChoiceBox(this)),
+      m_protocol(new ChoiceBox(this)),
+      m_rival(new ChoiceBox(this)),
       m_workers(new QSpinBox),
-      m_clock(new QComboBox)
+      m_pace(new ChoiceBox(this))
 {
     setRole(this, "sidebar");
-    m_column->setContentsMargins(16, 12, 16, 8);
+    m_column->setContentsMargins(14, 12, 12, 8);
     m_column->setSpacing(7);
     addChoices();
     addSliders();
@@ -82,96 +107,121 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
     m_column->addStretch();
     connect(&lab, &LabSession::settingsChanged, this, &LabControls::refresh);
     connect(&lab.control(), &RunSession::phaseChanged, this, &LabControls::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LabControls::refresh);
     refresh();
 }
 
-void LabControls::addRow(LabControl control, const QString& name, QWidget* editor, Qt::Orientation orientation)
+void LabControls::addRow(LabControl control, const QString& name, QWidget* editor)
 {
     auto* row = new QWidget;
     auto* label = new QLabel(name);
     setRole(label, "muted");
     editor->setAccessibleName(name);
-    auto* box = new QBoxLayout(orientation == Qt::Vertical ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight, row);
+    editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* box = new QHBoxLayout(row);
     box->setContentsMargins({});
-    box->setSpacing(2);
-    box->addWidget(label, 2);
-    box->addWidget(editor, 3);
-    row->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    box->setSpacing(6);
+    box->addWidget(label);
+    box->addWidget(editor, 1);
     m_column->addWidget(row);
     m_rows[control] = row;
+    m_rowLabels.push_back(label);
 }
 
 void LabControls::addChoices()
 {
-    for (QComboBox* box : {m_example, m_protocol, m_rival, m_clock}) {
-        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    const LabSettings& settings = m_lab.settings();
+    for (QComboBox* box : {m_example, m_data, m_split, m_protocol, m_rival, m_pace}) {
         box->setMaxVisibleItems(30);
     }
     for (const ScenarioDocument& example : m_examples) {
         m_example->addItem(scenarioTitle(example.scenario()), QString::fromStdString(example.scenario().name));
         m_example->setItemData(m_example->count() - 1, scenarioDescription(example.scenario()), Qt::ToolTipRole);
     }
-    connect(m_example, &QComboBox::activated, this, &LabControls::chooseExample);
-    addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
+    connect(m_example, &QComboBox::activated, this, [this](int index) { m_lab.load(m_examples[std::size_t(index)]); });
+    addRow(LabControl::example, tr("Example"), m_example);
+
+    m_data->setToolTip(tr("The data bring a network, training settings, a target and a split that suit them."));
+    connect(m_data, &ChoiceBox::aboutToShowList, this,
+            &LabControls::refreshData);  // Data may have been imported since.
+    connectChoice(m_data, [&settings](const QVariant& id) { return settings.withData(id.toString().toStdString()); });
+    addRow(LabControl::data, tr("Data"), m_data);
+
+    connectChoice(m_split,
+                  [&settings](const QVariant& kind) { return settings.withSplit(PartitionKind(kind.toInt())); });
+    addRow(LabControl::split, tr("Split"), m_split);
 
     fillProtocols(m_protocol);
-    connect(m_protocol, &QComboBox::activated, this, &LabControls::chooseProtocol);
-    addRow(LabControl::protocol, tr("Protocol"), m_protocol, Qt::Vertical);
+    connectChoice(m_protocol, [this](const QVariant& id) { return withProtocol(id.toString().toStdString()); });
+    addRow(LabControl::protocol, tr("Protocol"), m_protocol);
 
     m_rival->addItem(tr("None"), QString());
     fillProtocols(m_rival);
-    m_rival->setToolTip(
-        tr("Runs a second protocol with the same data, sliders and faults. On real PCs, the two run in turn."));
+    m_rival->setToolTip(tr("Runs a second protocol with the same data, sliders and faults. At full speed and on real "
+                           "PCs, the two run in turn."));
     connect(m_rival, &QComboBox::activated, this,
             [this] { m_lab.settings().setRivalProtocol(m_rival->currentData().toString().toStdString()); });
-    addRow(LabControl::rival, tr("Race against"), m_rival, Qt::Vertical);
+    addRow(LabControl::rival, tr("Race against"), m_rival);
 
     m_workers->setKeyboardTracking(false);
     connect(m_workers, &QSpinBox::valueChanged, this,
-            [this](int count) { set("workers.count", std::to_string(count)); });
-    addRow(LabControl::workers, tr("Workers"), m_workers, Qt::Horizontal);
+            [this](int count) { choose(m_lab.settings().withWorkers(count)); });
+    addRow(LabControl::workers, tr("Workers"), m_workers);
 
-    m_clock->addItem(tr("Real time"), QString::fromStdString(clockName(Clock::live)));
-    m_clock->addItem(tr("Simulated"), QString::fromStdString(clockName(Clock::simulated)));
-    m_clock->setPlaceholderText(tr("Several PCs"));
-    m_clock->setToolTip(
-        tr("In real time, the workers run side by side on this PC. Simulated time gives the same result "
-           "every time. A race in real time needs a step time."));
-    connect(m_clock, &QComboBox::activated, this,
-            [this] { set("clock", jsonString(m_clock->currentData().toString())); });
-    addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Vertical);
+    const auto addPace = [this](RunPace pace, const QString& help) {
+        addChoiceItem(m_pace, RunComparison::paceName(pace), int(pace), help);
+    };
+    addPace(RunPace::slowed, tr("Real threads, with every step stretched to the step time so that you can watch."));
+    addPace(RunPace::fullSpeed, tr("Real threads, as fast as this PC can."));
+    addPace(RunPace::simulated, tr("Each worker has a simulated PC of its own. The result is the same every time."));
+    m_pace->setPlaceholderText(RunComparison::paceName(RunPace::severalPcs));
+    connectChoice(m_pace, [&settings](const QVariant& pace) { return settings.withPace(RunPace(pace.toInt())); });
+    addRow(LabControl::pace, tr("Pace"), m_pace);
 }
 
-void LabControls::chooseExample(int index)
+/// Trying every item takes a moment, so it waits until the user opens the list.
+void LabControls::connectChoice(ChoiceBox* box, const Choice& choice)
 {
-    const ScenarioDocument& example = m_examples[std::size_t(index)];
-    if (example.json() != m_lab.settings().experiment().json()) {
-        m_lab.load(example);
+    connect(box, &ChoiceBox::aboutToShowList, this, [this, box, choice] {
+        for (int row = 0; row < box->count(); ++row) {
+            if (const QVariant value = box->itemData(row); value.isValid()) {
+                offerItem(box, row, whyNotOffered(choice(value)));
+            }
+        }
+    });
+    connect(box, &QComboBox::activated, this, [this, box, choice] { choose(choice(box->currentData())); });
+}
+
+QString LabControls::whyNotOffered(const Result<LabSettings::State>& next) const
+{
+    return next ? m_lab.whyCannotTrain(next->document.scenario()) : engineText(next.error());
+}
+
+void LabControls::choose(const Result<LabSettings::State>& next)
+{
+    if (const QString reason = whyNotOffered(next); !reason.isEmpty()) {
+        refresh();
+        Q_EMIT failed(reason);
         return;
     }
-    // Choosing the current example again restores its settings, and keeps the runs.
-    m_lab.restore({.settings = {.experiment = example, .document = example, .rival = exampleRival(example)},
-                   .runs = m_lab.history().endedRuns()});
+    m_lab.settings().setState(*next);
 }
 
-void LabControls::chooseProtocol()
+Result<LabSettings::State> LabControls::withProtocol(const std::string& id) const
 {
-    LabSettings& settings = m_lab.settings();
-    const std::string earlier = settings.scenario().protocol.id;
-    const bool wasRace = isRace();
-    set("protocol.id", jsonString(m_protocol->currentData().toString()));
-    const bool hasSwitchedToRule = earlier != kRuleId && settings.scenario().protocol.id == kRuleId;
-    if (wasRace && hasSwitchedToRule) {
-        // A new rule has to show what it gains over the protocol that it replaces.
-        settings.setRivalProtocol(earlier);
+    const std::string earlier = m_lab.settings().scenario().protocol.id;
+    GOSSIP_TRY_ASSIGN(LabSettings::State next, m_lab.settings().withProtocol(id));
+    if (isRace() && earlier != kRuleId && id == kRuleId) {
+        next.rival = earlier;  // A new rule has to show what it gains over the protocol that it replaces.
     }
+    return next;
 }
 
 void LabControls::fillProtocols(QComboBox* box)
 {
     const auto add = [box](const ProtocolInfo& protocol) {
-        box->addItem(RunTexts::protocolName(protocol.id), QString::fromStdString(protocol.id));
-        box->setItemData(box->count() - 1, QStringLiteral("<p>%1</p>").arg(engineText(protocol.help)), Qt::ToolTipRole);
+        addChoiceItem(box, RunTexts::protocolName(protocol.id), QString::fromStdString(protocol.id),
+                      engineText(protocol.help));
     };
     for (const char* id : kCommonProtocols) {
         add(*findProtocol(id));
@@ -305,7 +355,7 @@ bool LabControls::isShown(LabControl control) const
         return false;
     }
     const bool needsSimulatedNetwork =
-        std::set{clock, packetLoss, loss, latency, bandwidth, myNetwork}.contains(control);
+        std::set{pace, packetLoss, loss, latency, bandwidth, myNetwork}.contains(control);
     return !needsSimulatedNetwork || m_lab.pcs().place() != LabPlace::leading;
 }
 
@@ -326,7 +376,8 @@ bool LabControls::isRace() const
 QString LabControls::advice() const
 {
     const int index = m_example->currentIndex();
-    if (m_shownControls || index < 0) {
+    // An example's question is about its own workers, split, protocol and pace.
+    if (m_shownControls || index < 0 || !isAsTheExample(m_lab.settings(), m_examples[std::size_t(index)])) {
         return {};
     }
     return scenarioDescription(m_examples[std::size_t(index)].scenario());
@@ -342,6 +393,13 @@ void LabControls::refresh()
         row->setVisible(isShown(control));
     }
     refreshSliders();
+    int labelWidth = 0;
+    for (const QWidget* label : m_rowLabels) {
+        labelWidth = std::max(labelWidth, label->sizeHint().width());
+    }
+    for (QWidget* label : m_rowLabels) {
+        label->setFixedWidth(labelWidth);
+    }
     m_faultHeading->setVisible(isShown(LabControl::faults));
     disableFixedSettings();
     refreshFromRun();
@@ -353,16 +411,52 @@ void LabControls::refreshChoices()
         box->setCurrentIndex(box->findData(QString::fromStdString(id)));
     };
     const Scenario& next = m_lab.settings().scenario();
-    m_example->setPlaceholderText(scenarioTitle(next));
+    const bool hasOwnData = dataIdOf(next) == dataIdOf(m_lab.settings().experiment().scenario());
+    m_example->setPlaceholderText(hasOwnData ? scenarioTitle(next) : tr("Your own"));
     select(m_example, next.name);
     select(m_protocol, next.protocol.id);
-    if (isRace()) {
-        select(m_rival, m_lab.settings().rivalProtocol());
-        select(m_clock, clockName(raceClock(next)));
-    } else {
-        m_rival->setCurrentIndex(0);
-        select(m_clock, clockName(next.clock));
+    select(m_rival, m_lab.settings().rivalProtocol());
+    m_pace->setCurrentIndex(m_pace->findData(int(paceOf(next))));
+    if (m_data->findData(QString::fromStdString(dataIdOf(next))) < 0) {
+        refreshData();
     }
+    m_data->setPlaceholderText(RunComparison::dataName(next));
+    select(m_data, dataIdOf(next));
+    refreshSplits();
+}
+
+void LabControls::refreshData()
+{
+    m_data->clear();
+    for (const ScenarioDocument& recipe : m_lab.settings().dataChoices()) {
+        const DatasetSpec& dataset = recipe.scenario().dataset;
+        const bool isBuiltIn = dataIdOf(recipe.scenario()) == dataset.id;
+        const QString help = isBuiltIn ? engineText(LocalizedText{datasets::infoOf(dataset).help, {}})
+                                       : QString::fromStdString(dataset.path);
+        addChoiceItem(m_data, RunComparison::dataName(recipe.scenario()),
+                      QString::fromStdString(dataIdOf(recipe.scenario())), help);
+    }
+    m_data->setCurrentIndex(m_data->findData(QString::fromStdString(dataIdOf(m_lab.settings().scenario()))));
+}
+
+void LabControls::refreshSplits()
+{
+    const DatasetSpec& dataset = m_lab.settings().scenario().dataset;
+    const auto add = [this](PartitionKind kind, const QString& help) {
+        addChoiceItem(m_split, RunComparison::splitName(kind), int(kind), help);
+    };
+    m_split->clear();
+    add(PartitionKind::iid, tr("IID: every worker gets a random part of the data."));
+    add(PartitionKind::dirichlet, tr("Non-IID: each worker has much of some classes, and little of the others."));
+    add(PartitionKind::sites,
+        tr("Each site keeps its own data. With fewer workers than sites, a worker holds several."));
+    if (dataset.isPoints()) {
+        add(PartitionKind::regions, tr("Each worker sees one region of the plane."));
+        add(PartitionKind::labels, tr("Each worker sees the points of one class."));
+    }
+    const QString current = RunComparison::splitName(dataset.partition.kind);
+    m_split->setPlaceholderText(current);  // "All settings" offers further splits.
+    m_split->setCurrentIndex(m_split->findText(current));
 }
 
 /// Offers only the rivals that can run where the Lab runs. The others say why not.
@@ -370,11 +464,8 @@ void LabControls::refreshRivals()
 {
     for (const ProtocolInfo& protocol : protocols()) {
         const Result<void> canRun = m_lab.pcs().checkCanRun(m_lab.settings().document(), protocol.id);
-        const QString help = canRun ? engineText(protocol.help) : engineText(canRun.error());
         const int row = m_rival->findData(QString::fromStdString(protocol.id));
-        QStandardItem* item = static_cast<QStandardItemModel*>(m_rival->model())->item(row);
-        item->setEnabled(bool(canRun));
-        item->setToolTip(QStringLiteral("<p>%1</p>").arg(help.toHtmlEscaped()));
+        offerItem(m_rival, row, canRun ? QString() : engineText(canRun.error()));
     }
 }
 
@@ -406,21 +497,23 @@ void LabControls::refreshSliders()
 void LabControls::disableFixedSettings()
 {
     const bool isRunning = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
-    for (QComboBox* box : {m_example, m_protocol, m_rival}) {
-        box->setEnabled(!isRunning);
-    }
-    m_workers->setEnabled(!isRunning);
-    m_clock->setEnabled(!isRunning);
     if (isRunning) {
         m_sliders.at(kTauSliderKey)->setEnabled(false);
     }
-    for (const LabControl control :
-         {LabControl::example, LabControl::protocol, LabControl::rival, LabControl::workers, LabControl::clock}) {
-        m_rows.at(control)->setToolTip(isRunning ? tr("Stop the run to change this.") : QString());
-    }
-    if (const QString reason = m_lab.settings().whyNoEffect("workers.count"); !reason.isEmpty()) {
-        m_workers->setEnabled(false);
-        m_rows.at(LabControl::workers)->setToolTip(reason);
+    const std::map<LabControl, QString> whyNoEffect = {
+        {LabControl::split, m_lab.settings().whyNoEffect("dataset.partition.kind")},
+        {LabControl::workers, m_lab.settings().whyNoEffect("workers.count")}};
+    const std::map<LabControl, QWidget*> editors = {
+        {LabControl::example, m_example},   {LabControl::data, m_data},   {LabControl::split, m_split},
+        {LabControl::protocol, m_protocol}, {LabControl::rival, m_rival}, {LabControl::workers, m_workers},
+        {LabControl::pace, m_pace}};
+    for (const auto& [control, editor] : editors) {
+        QString reason = whyNoEffect.contains(control) ? whyNoEffect.at(control) : QString();
+        if (isRunning) {
+            reason = tr("Stop the run to change this.");
+        }
+        editor->setEnabled(reason.isEmpty());
+        m_rows.at(control)->setToolTip(reason);
     }
 }
 

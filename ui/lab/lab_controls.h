@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/lab/session/examples.h"
+#include "ui/lab/session/lab_settings.h"
 
 #include <QFrame>
 
@@ -17,6 +18,7 @@ class QVBoxLayout;
 
 namespace gossip::ui {
 
+class ChoiceBox;
 class LabSession;
 class ValueSlider;
 enum class LabFault;
@@ -25,10 +27,12 @@ enum class LabFault;
 /// `loss` the share of dropped messages.
 enum class LabControl {
     example,
+    data,
+    split,
     protocol,
     rival,
     workers,
-    clock,
+    pace,
     exchangeRate,
     packetLoss,
     loss,
@@ -61,19 +65,25 @@ private:
     void addChoices();
     void addSliders();
     void addFaultButtons();
-    void addRow(LabControl control, const QString& name, QWidget* editor, Qt::Orientation orientation);
+    void addRow(LabControl control, const QString& name, QWidget* editor);
+    /// Returns the settings that follow from the value of an item, or why the item is not offered.
+    using Choice = std::function<Result<LabSettings::State>(const QVariant& value)>;
+    void connectChoice(ChoiceBox* box, const Choice& choice);
+    [[nodiscard]] QString whyNotOffered(const Result<LabSettings::State>& next) const;
+    void choose(const Result<LabSettings::State>& next);
     ValueSlider* addSlider(const QString& name, const std::string& key, std::vector<double> values,
                            std::function<QString(double)> format);
     QWidget* addHeading(const QString& text);
     QPushButton* makeFaultButton(LabFault fault, const QString& text);
     static void fillProtocols(QComboBox* box);
 
-    void chooseExample(int index);
-    void chooseProtocol();
+    [[nodiscard]] Result<LabSettings::State> withProtocol(const std::string& id) const;
     void set(const std::string& key, const std::string& json);
 
     void refresh();
     void refreshChoices();
+    void refreshData();
+    void refreshSplits();
     void refreshRivals();
     void refreshSliders();
     void refreshWorkerCount();
@@ -91,11 +101,14 @@ private:
     std::map<LabControl, QWidget*> m_rows;
     std::map<std::string, ValueSlider*> m_sliders;  ///< By scenario key.
     std::map<LabFault, QPushButton*> m_faultButtons;
-    QComboBox* m_example;
-    QComboBox* m_protocol;
-    QComboBox* m_rival;
+    std::vector<QWidget*> m_rowLabels;
+    ChoiceBox* m_example;
+    ChoiceBox* m_data;
+    ChoiceBox* m_split;
+    ChoiceBox* m_protocol;
+    ChoiceBox* m_rival;
     QSpinBox* m_workers;
-    QComboBox* m_clock;
+    ChoiceBox* m_pace;
     QWidget* m_sliderHeading = nullptr;
     QWidget* m_faultHeading = nullptr;
     QPushButton* m_restore = nullptr;

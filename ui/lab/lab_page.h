@@ -12,8 +12,8 @@
 #include <string>
 
 class QHBoxLayout;
-class QPushButton;
 class QScrollArea;
+class QSplitter;
 class QVBoxLayout;
 
 namespace gossip::ui {
@@ -24,7 +24,7 @@ class MapPanel;
 class PcBar;
 class RuleTabs;
 class RunBar;
-class RunList;
+class RunPanel;
 
 /// The Lab: the controls, the map, the charts and the list of runs, all on one screen.
 class LabPage : public QWidget {
@@ -33,7 +33,8 @@ public:
     /// \param lab  Must outlive the page.
     explicit LabPage(LabSession& lab, QWidget* parent = nullptr);
 
-    /// Asks where to save, and exports the selected run. Without one, it emits failed().
+    /// Asks where to save, and exports the selected run or, as a table, the checked ones. Without any, it emits
+    /// failed().
     void exportRun(RunExporter::Kind kind);
 
     /// How a lesson narrows the Lab.
@@ -52,7 +53,7 @@ public:
     void addBelowCharts(QWidget* widget);
 
 Q_SIGNALS:
-    void repeatsRequested();  ///< See RunBar::repeatsRequested().
+    void repeatsRequested();  ///< See RunPanel::repeatsRequested().
     void failed(const QString& message);
     void exported(const QString& path, const QStringList& warnings);
 
@@ -60,9 +61,8 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* makeRunRow();
-    void connectSignals(RuleTabs* tabs);
-    void showMoment(std::optional<double> timeS);
+    QSplitter* makeSplitter();
+    void connectSignals();
     [[nodiscard]] QString advice() const;
     void scheduleRefresh();
     void refresh();
@@ -73,17 +73,14 @@ private:
     PcBar* m_pcBar;
     RunBar* m_runBar;
     MapPanel* m_map;
+    RuleTabs* m_tabs;
     LabCharts* m_charts;
-    RunList* m_runs;
+    RunPanel* m_runs;
     RunExporter* m_exporter;
     QHBoxLayout* m_middle = nullptr;
     QVBoxLayout* m_column = nullptr;
-    QWidget* m_runRow = nullptr;
-    QPushButton* m_inspect = nullptr;
-    QPushButton* m_exportModel = nullptr;
-    QPushButton* m_exportCsv = nullptr;
+    bool m_hasRunList = true;
     bool m_hasSidebar = true;
-    std::optional<double> m_momentS;  ///< The time that the user points at on a chart.
     QTimer m_refreshTimer;
 };
 

@@ -3,10 +3,12 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/compare/race.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/time_left.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -40,26 +42,6 @@ QString startButtonText(RunPhase phase)
     }
 }
 
-/// \param remark  Is used while neither run has anything to report.
-QString raceBarSentence(const LabRun& first, const LabRun& second, const QString& remark)
-{
-    QStringList sentences = {RunTexts::result(first), RunTexts::result(second)};
-    sentences.removeAll(QString());
-    if (sentences.isEmpty()) {
-        sentences << (remark.isEmpty() ? RunBar::tr("Both protocols have the same data and faults.") : remark);
-    }
-    if (first.hasFallenBehind() || second.hasFallenBehind()) {
-        sentences << RunBar::tr("This PC could not keep the pace. For a fair race, use the simulated clock.");
-    }
-    // The notes make room for the answer, unless that would mislead without the one on a larger model.
-    if (!first.summary || first.scenario.network.modelMb > 0.0) {
-        for (const LocalizedText& note : first.raceNotes) {
-            sentences << engineText(note);
-        }
-    }
-    return sentences.join(u' ');
-}
-
 bool metSameFaults(const LabRun& first, const LabRun& second)
 {
     // Injected faults are repeated for the second run, but real outages cannot be.
@@ -69,19 +51,47 @@ bool metSameFaults(const LabRun& first, const LabRun& second)
     return !hadOutage(first) && !hadOutage(second) && !second.wasChangedByHand();
 }
 
-/// The runs of a race on real PCs take turns, so \p first has ended.
-QString realRaceSentence(const LabRun& first, const LabRun& second)
+bool takesTurns(const Scenario& scenario)
 {
-    QStringList sentences = {RunTexts::result(first)};
-    if (!second.summary) {
-        sentences << RunBar::tr("Now running: %1.").arg(RunTexts::shortName(second)) << RunTexts::state(second);
+    return scenario.clock == Clock::distributed || racesInTurn(scenario);
+}
+
+/// \param remark  Is used while neither run has anything to report.
+QString raceBarSentence(const LabRun& first, const LabRun& second, const QString& remark)
+{
+    if (takesTurns(first.scenario) && !second.summary) {
+        const QStringList sentences = {RunTexts::result(first),
+                                       RunBar::tr("Now running: %1.").arg(RunTexts::shortName(second)),
+                                       RunTexts::state(second)};
         return sentences.join(u' ');
     }
-    sentences << RunTexts::result(second);
-    if (!metSameFaults(first, second)) {
-        sentences << RunBar::tr("The two runs met different faults.");
+    if (const QString result = RunTexts::raceResult(first, second); !result.isEmpty()) {
+        return result;
     }
-    return sentences.join(u' ');
+    return remark.isEmpty() ? RunBar::tr("Both protocols have the same data and faults.") : remark;
+}
+
+QStringList raceBarNotes(const LabRun& first, const LabRun& second)
+{
+    QStringList notes;
+    for (const LabRun* run : {&first, &second}) {
+        for (const QString& note : RunTexts::notes(*run)) {
+            notes << RunBar::tr("%1: %2").arg(RunTexts::shortName(*run), note);
+        }
+    }
+    if (takesTurns(first.scenario)) {
+        if (second.summary && !metSameFaults(first, second)) {
+            notes << RunBar::tr("The two runs met different faults.");
+        }
+    } else if (first.hasFallenBehind() || second.hasFallenBehind()) {
+        notes << RunBar::tr("This PC could not keep the pace. For a fair race, use the simulated clock.");
+    }
+    if (!first.summary) {  // These make room for the answer.
+        for (const LocalizedText& note : first.raceNotes) {
+            notes << engineText(note);
+        }
+    }
+    return notes;
 }
 
 }  // namespace
@@ -94,16 +104,16 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
       m_replay(new QPushButton(tr("Replay"))),
       m_exchange(new QPushButton(tr("One exchange"))),
       m_sentence(new QLabel),
-      m_luck(new QPushButton(tr("Was it luck?"))),
+      m_notes(makeRoleLabel(QStringLiteral("muted"), this)),
       m_speed(new QComboBox),
       m_synthetic(new QLabel(tr("Synthetic images"))),
+      m_pace(new QLabel),
       m_time(new QLabel)
 {
     setRole(m_start, "primary");
     setRole(m_synthetic, "badge");
-    setRole(m_luck, "link");
+    setRole(m_pace, "muted");
     fillSpeeds();
-    m_luck->setToolTip(tr("Repeat it with other seeds, on the simulated clock"));
     m_start->setToolTip(tr("Start, pause or resume (F5)"));
     m_stop->setToolTip(tr("Stop the run and keep its results (Shift+F5)"));
     m_replay->setToolTip(tr("Run the selected run again, with the slider changes and faults at the same times"));
@@ -111,8 +121,15 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     m_sentence->setWordWrap(true);
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_time->setTextFormat(Qt::RichText);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins({});
+    m_notes->setTextFormat(Qt::PlainText);
+    m_notes->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_notes->setAlignment(Qt::AlignTop);
+    auto* row = new QHBoxLayout;
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(row);
+    column->addWidget(m_notes);
     row->setSpacing(8);
     row->addWidget(m_start);
     row->addWidget(m_stop);
@@ -120,12 +137,11 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->addWidget(m_exchange);
     row->addSpacing(10);
     row->addWidget(m_sentence, 1);
-    row->addWidget(m_luck);
     row->addWidget(m_speed);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
+    row->addWidget(m_pace);
     row->addWidget(m_time);
     connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
-    connect(m_luck, &QPushButton::clicked, this, &RunBar::repeatsRequested);
     connect(m_exchange, &QPushButton::clicked, &lab, &LabSession::nextExchange);
     connect(&lab.control(), &RunSession::phaseChanged, this, [this] { m_loadedShare = 0.0; });
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
@@ -143,7 +159,7 @@ void RunBar::fillSpeeds()
     for (const double pace : {0.25, 1.0, 4.0, 16.0}) {
         m_speed->addItem(tr("Speed ×%1").arg(numberText(pace)), pace);
     }
-    m_speed->addItem(tr("Full speed"), 0.0);
+    m_speed->addItem(tr("Speed max."), 0.0);
     m_speed->setAccessibleName(tr("Speed"));
     m_speed->setToolTip(tr("How fast simulated time passes. It does not change the result."));
     connect(m_speed, &QComboBox::activated, this,
@@ -156,8 +172,7 @@ void RunBar::refreshSpeed()
     const LabRunPtr run = m_lab.runInProgress();
     const Scenario& scenario = run ? run->scenario : m_lab.settings().scenario();
     const bool isRace = run ? !run->opponent.expired() : !m_lab.settings().rivalProtocol().empty();
-    const Clock clock = isRace ? raceClock(scenario) : scenario.clock;
-    m_speed->setVisible(clock == Clock::simulated && m_lab.pcs().place() == LabPlace::thisPc);
+    m_speed->setVisible(scenario.clock == Clock::simulated && m_lab.pcs().place() == LabPlace::thisPc);
     m_speed->setCurrentIndex(m_speed->findData(m_lab.control().paceFor(scenario, isRace)));
 }
 
@@ -165,7 +180,12 @@ void RunBar::refreshSpeed()
 void RunBar::fitHeightToSentence()
 {
     layout()->activate();
-    setFixedHeight(std::clamp(m_sentence->heightForWidth(m_sentence->width()), Px(40).rounded(), Px(80).rounded()));
+    const int rowHeight =
+        std::clamp(m_sentence->heightForWidth(m_sentence->width()), Px(40).rounded(), Px(80).rounded());
+    // Notes that find no room are in the tooltip.
+    const int notesHeight = m_notes->isHidden() ? 0 : std::min(m_notes->heightForWidth(width()), Px(60).rounded());
+    m_notes->setFixedHeight(notesHeight);
+    setFixedHeight(rowHeight + notesHeight);
 }
 
 void RunBar::resizeEvent(QResizeEvent*)
@@ -190,6 +210,9 @@ void RunBar::refresh(const QString& advice)
     const Scenario& scenario = m_lab.shownScenario();
     const bool hasSyntheticImages = datasets::isSynthetic(scenario.dataset) && !scenario.dataset.isPoints();
     m_synthetic->setVisible(scenario.workload == Workload::training && hasSyntheticImages);
+    showTextOrHide(m_notes, notes().join(u' '));
+    m_notes->setToolTip(QStringLiteral("<p>%1</p>").arg(m_notes->text().toHtmlEscaped()));
+    showTextOrHide(m_pace, paceText());
     m_time->setText(timeHtml());
     fitHeightToSentence();
 }
@@ -218,7 +241,6 @@ void RunBar::refreshButtons()
     m_replay->setVisible(showsResult);
     m_stop->setVisible(canControl && !showsResult);  // The answer needs the room.
     m_time->setVisible(!showsResult);
-    m_luck->setVisible(showsResult);
 }
 
 QString RunBar::sentence(const QString& advice) const
@@ -247,15 +269,59 @@ QString RunBar::sentence(const QString& advice) const
     const QString remark = state.isEmpty() ? advice : state;
     const std::vector<LabRunPtr> shown = m_lab.history().shownRuns();
     if (m_lab.runInProgress() && !m_lab.waitingRival().empty()) {
-        return tr("Next on these PCs: %1.").arg(protocolText(m_lab.waitingRival())) + u' ' + state;
-    }
-    if (shown.size() > 1 && selected->scenario.clock == Clock::distributed) {
-        return realRaceSentence(*shown[0], *shown[1]);
+        return tr("The two run in turn, and %1 is next.").arg(protocolText(m_lab.waitingRival())) + u' ' + state;
     }
     if (shown.size() > 1) {
         return raceBarSentence(*shown[0], *shown[1], remark);
     }
     return remark;
+}
+
+QStringList RunBar::notes() const
+{
+    const Scenario& scenario = m_lab.shownScenario();
+    const std::vector<LabRunPtr> shown = m_lab.history().shownRuns();
+    QStringList found;
+    if (m_lab.lesson().isActive()) {
+        return found;  // A lesson provokes bad results on purpose, and explains them itself.
+    }
+    if (shown.size() > 1) {
+        found = raceBarNotes(*shown[0], *shown[1]);
+    } else if (shown.size() == 1) {
+        found = RunTexts::notes(*shown[0]);
+    }
+    // The sidebar does not show the faults that a file or a restored run has brought along.
+    const QStringList scheduled = RunTexts::faultLabels(m_lab.settings().scenario());
+    if (!scheduled.isEmpty() && !m_lab.control().isActive()) {
+        found << tr("The next run has scheduled faults, which All settings can remove: %1.")
+                     .arg(scheduled.join(RunTexts::tr(", ", "between the differences of a run")));
+    }
+    const int workers = effectiveWorkerCount(scenario);
+    if (paceOf(scenario) == RunPace::fullSpeed && workers > platform::coreCount() &&
+        m_lab.pcs().place() == LabPlace::thisPc) {
+        found << tr("%1 workers share this PC’s cores. Simulated gives each its own PC.").arg(workers);
+    }
+    return found;
+}
+
+QString RunBar::paceText() const
+{
+    const Scenario& scenario = m_lab.shownScenario();
+    if (scenario.workers.stepMs > 0.0) {
+        return tr("%1 per step").arg(RunTexts::latency(scenario.workers.stepMs));
+    }
+    const LabRunPtr& run = m_lab.history().selected();
+    const std::optional<double> perSecond = run ? meanSamplesPerSecond(scenario, run->totals()) : std::nullopt;
+    if (!perSecond) {
+        return {};
+    }
+    const QString speed = RunTexts::throughput(*perSecond) + u' ' + RunTexts::throughputUnit(scenario);
+    if (paceOf(scenario) != RunPace::fullSpeed) {
+        return speed;
+    }
+    const int threads = run->summary && run->summary->threads > 0 ? run->summary->threads : platform::coreCount();
+    const int cores = std::min(threads, effectiveWorkerCount(scenario));
+    return cores == 1 ? tr("%1 on 1 core").arg(speed) : tr("%1 on %2 cores").arg(speed).arg(cores);
 }
 
 QString RunBar::timeHtml() const

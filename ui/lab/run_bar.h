@@ -11,7 +11,8 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// The row above the map and the charts: start, pause and stop, one sentence on the run, and its time.
+/// The row above the map and the charts: start, pause and stop, one sentence on the run, its pace and its time.
+/// Below the sentence stand the notes without which it would mislead.
 class RunBar : public QWidget {
     Q_OBJECT
 public:
@@ -23,9 +24,6 @@ public:
     void setStartBlocker(const QString& reason) { m_startBlocker = reason; }
     [[nodiscard]] bool isStartBlocked() const { return !m_startBlocker.isEmpty(); }
 
-Q_SIGNALS:
-    void repeatsRequested();  ///< The user asks whether the result was luck.
-
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
@@ -36,6 +34,8 @@ private:
     void startOrPause();
     void refreshButtons();
     [[nodiscard]] QString sentence(const QString& advice) const;
+    [[nodiscard]] QStringList notes() const;
+    [[nodiscard]] QString paceText() const;
     [[nodiscard]] QString timeHtml() const;
 
     LabSession& m_lab;
@@ -46,9 +46,10 @@ private:
     QPushButton* m_replay;
     QPushButton* m_exchange;
     QLabel* m_sentence;
-    QPushButton* m_luck;
+    QLabel* m_notes;
     QComboBox* m_speed;
     QLabel* m_synthetic;
+    QLabel* m_pace;
     QLabel* m_time;
 };
 

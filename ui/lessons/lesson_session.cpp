@@ -53,7 +53,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
 void LessonSession::begin(const Lesson& lesson)
 {
     if (!isActive()) {
-        m_labBefore = m_lab.snapshot();
+        m_labBefore = m_lab.settings().state();
     }
     const QScopedValueRollback loading(m_isLoadingStep, true);
     m_grading.requestStop();
@@ -62,7 +62,7 @@ void LessonSession::begin(const Lesson& lesson)
     m_progress.assign(lesson.steps.size(), StepProgress());
     m_lab.load(step().document);   // Runs from before the lesson must not appear on its charts.
     m_lab.control().setPace(1.0);  // At full speed, a simulated run would be over before it could be watched.
-    m_lab.control().setRunsTemporary(true);
+    m_lab.setRunsTemporary(true);
     goToStep(0);
     Q_EMIT begun();
 }
@@ -79,7 +79,7 @@ void LessonSession::forgetLesson()
 {
     m_lesson.reset();
     m_lab.control().setPace(std::nullopt);
-    m_lab.control().setRunsTemporary(false);
+    m_lab.setRunsTemporary(false);
     Q_EMIT changed();
 }
 

@@ -78,7 +78,7 @@ private:
     std::size_t m_stepIndex = 0;
     bool m_isLoadingStep = false;  ///< Keeps the step's own settings from overwriting the student's stored work.
     std::vector<StepProgress> m_progress;  ///< Has one element per step.
-    LabSession::Snapshot m_labBefore;      ///< What the Lab returns to when the lesson ends.
+    LabSettings::State m_labBefore;        ///< What the Lab returns to when the lesson ends.
     BackgroundJob m_grading;
 };
 

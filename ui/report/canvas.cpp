@@ -190,6 +190,22 @@ QString colorName(ColorRole role)
         return QStringLiteral("failed");
     case ColorRole::cut:
         return QStringLiteral("cut");
+    case ColorRole::series1:
+        return QStringLiteral("series1");
+    case ColorRole::series2:
+        return QStringLiteral("series2");
+    case ColorRole::series3:
+        return QStringLiteral("series3");
+    case ColorRole::series4:
+        return QStringLiteral("series4");
+    case ColorRole::series5:
+        return QStringLiteral("series5");
+    case ColorRole::series6:
+        return QStringLiteral("series6");
+    case ColorRole::series7:
+        return QStringLiteral("series7");
+    case ColorRole::series8:
+        return QStringLiteral("series8");
     }
     return QStringLiteral("ink");
 }

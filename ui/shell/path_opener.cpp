@@ -165,10 +165,8 @@ PathOpener::Outcome PathOpener::openScenario(const QString& path)
     LabSession& lab = m_sessions.lab;
     const bool hasRule = scenario->scenario().protocol.id == kRuleId;
     if (hasRule && !lab.lesson().isActive() && differingKeys(scenario->scenario(), lab.settings().scenario()).empty()) {
-        // Only the rule differs, as between the files that students hand in, so the runs can still be compared.
-        const LabSettings::State state{
-            .experiment = *scenario, .document = *scenario, .rival = lab.settings().rivalProtocol()};
-        lab.restore({.settings = state, .runs = lab.history().endedRuns()});
+        // Only the rule differs, as between the files that students hand in, so the rival stays.
+        lab.restore({.experiment = *scenario, .document = *scenario, .rival = lab.settings().rivalProtocol()});
     } else {
         m_sessions.loadIntoLab(*scenario);
     }

@@ -160,6 +160,7 @@ void WindowContent::fillExports(QMenu* menu)
     case MainWindow::Page::lab:
         menu->addAction(tr("&Model…"), this, [this] { m_labPage->exportRun(Kind::model); });
         menu->addAction(tr("&CSV…"), this, [this] { m_labPage->exportRun(Kind::csv); });
+        menu->addAction(tr("CSV of each &worker…"), this, [this] { m_labPage->exportRun(Kind::workersCsv); });
         menu->addAction(tr("&Report…"), this, [this] { m_labPage->exportRun(Kind::report); });
         break;
     case MainWindow::Page::data:

@@ -2,18 +2,25 @@
 #include "ui/shell/window_sessions.h"
 
 #include "ui/common/recent_files.h"
+#include "ui/lab/session/lab_data.h"
 
 namespace gossip::ui {
 
 WindowSessions::WindowSessions()
 {
     lab.restoreSettings();
+    lab.history().restore();
     lab.pcs().attach(pcs);
     QObject::connect(&lab.pcs(), &LabPcs::leaderRunBegan, &lessons, &LessonSession::end);
     // A lesson only borrows the Lab, so its settings must not replace the user's, and its runs are temporary.
     QObject::connect(&lab, &LabSession::settingsChanged, &lessons, [this] {
         if (!lessons.isActive()) {
             lab.settings().save();
+        }
+    });
+    QObject::connect(&yourData.importSession(), &ImportSession::changed, &lab, [this] {
+        if (yourData.importSession().canStart()) {
+            rememberImportedData(yourData.importSession().scenario());
         }
     });
     QObject::connect(&lab.control(), &RunSession::started, &lab, [this] {

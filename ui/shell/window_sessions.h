@@ -12,7 +12,8 @@ namespace gossip::ui {
 
 /// The state of all pages. It outlives the widgets, which are rebuilt when the language changes.
 struct WindowSessions {
-    /// Restores the Lab's settings, and from then on keeps them and the recent files up to date.
+    /// Restores the Lab's settings and runs, and from then on keeps them, the imported data and the recent files up to
+    /// date.
     WindowSessions();
 
     /// Ends the lesson, if there is one, and begins another experiment in the Lab.

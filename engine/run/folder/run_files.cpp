@@ -253,6 +253,8 @@ void addSummary(const std::string& text, RunFiles& files)
     files.machine = std::move(read->machine);
 }
 
+}  // namespace
+
 Result<ScenarioDocument> readFolderDocument(const std::string& folder)
 {
     const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);
@@ -261,8 +263,6 @@ Result<ScenarioDocument> readFolderDocument(const std::string& folder)
     }
     return ScenarioDocument::parse(*json, {}, folder);
 }
-
-}  // namespace
 
 RunFolderState runFolderState(const std::string& folder)
 {

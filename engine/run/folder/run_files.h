@@ -36,6 +36,9 @@ struct RunFiles {
 /// \param onEvent  If set, it is called with every event, also with those for which RunFiles::events has no room.
 Result<RunFiles> readRunFolder(const std::string& folder, const std::function<void(const Event&)>& onEvent = {});
 
+/// Reads the scenario.json of a run or comparison directory, and makes its paths absolute for this computer.
+Result<ScenarioDocument> readFolderDocument(const std::string& folder);
+
 /// Reads the scenario of a run or comparison directory and makes its dataset path absolute for this computer.
 Result<Scenario> readFolderScenario(const std::string& folder);
 

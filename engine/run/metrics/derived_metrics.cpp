@@ -2,6 +2,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 
 #include "engine/core/text/format.h"
+#include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
 
@@ -195,6 +196,16 @@ std::optional<double> waitedShare(const Record& record)
         meanS += worker.waitedS / double(record.workers.size());
     }
     return meanS / record.metrics.timeS;
+}
+
+std::optional<double> meanSamplesPerSecond(const Scenario& scenario, const MetricsRow& row)
+{
+    if (scenario.workload != Workload::training || row.timeS <= 0.0) {
+        return std::nullopt;
+    }
+    Scenario running = scenario;
+    adaptToProtocol(running);
+    return double(row.steps) * running.training.batch / row.timeS;
 }
 
 double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Record& later)

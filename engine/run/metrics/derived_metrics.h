@@ -37,6 +37,10 @@ std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summar
 /// Returns the mean share of the time up to \p record that the workers have waited, or nullopt at time 0.
 std::optional<double> waitedShare(const Record& record);
 
+/// Returns how many samples all workers together have trained on per second, up to \p row. It is nullopt at time 0 and
+/// for workloads without data.
+std::optional<double> meanSamplesPerSecond(const Scenario& scenario, const MetricsRow& row);
+
 /// Returns the steps that live workers made between two records, as a share of those that their step time allowed
 /// while they neither waited nor were down. It is less than 1 only if the processor was too busy.
 double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Record& later);

@@ -16,6 +16,7 @@ ChoiceBox::ChoiceBox(QWidget* parent) : QComboBox(parent)
 
 void ChoiceBox::showPopup()
 {
+    Q_EMIT aboutToShowList();
     view()->setMinimumWidth(sizeHint().width());
     QComboBox::showPopup();
 }
@@ -36,14 +37,20 @@ void ChoiceBox::paintEvent(QPaintEvent*)
     painter.drawControl(QStyle::CE_ComboBoxLabel, option);
 }
 
-/// Drops a remark in parentheses from the text of a choice, unless the remark is what tells two choices apart.
+/// Drops a remark in parentheses or a kind before a colon from the text of a choice, unless that is what tells two
+/// choices apart.
 QString ChoiceBox::withoutRemark(const QString& text) const
 {
     constexpr char16_t kFullWidthParenthesis = u'\uFF08';
-    const QString name = text.section(u'(', 0, 0).section(kFullWidthParenthesis, 0, 0).trimmed();
-    // The search stops after 2 hits, which suffice to tell whether the name is unique.
-    const QModelIndexList matches = model()->match(model()->index(0, 0), Qt::DisplayRole, name, 2, Qt::MatchStartsWith);
-    return matches.size() == 1 ? name : text;
+    constexpr char16_t kFullWidthColon = u'\uFF1A';
+    const QString beforeRemark = text.section(u'(', 0, 0).section(kFullWidthParenthesis, 0, 0);
+    const QString name = beforeRemark.section(QStringLiteral(": "), -1).section(kFullWidthColon, -1).trimmed();
+    for (int row = 0; row < count(); ++row) {
+        if (itemText(row) != text && itemText(row).startsWith(name)) {
+            return text;
+        }
+    }
+    return name;
 }
 
 void ChoiceBox::wheelEvent(QWheelEvent* event)

@@ -8,10 +8,14 @@ namespace gossip::ui {
 /// A combo box that ignores the mouse wheel unless it has focus, so that scrolling a form does not change it. Long
 /// text is elided in the box, but not in its list.
 class ChoiceBox : public QComboBox {
+    Q_OBJECT
 public:
     explicit ChoiceBox(QWidget* parent);
 
     void showPopup() override;
+
+Q_SIGNALS:
+    void aboutToShowList();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/chart_contents.h"
 
-#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/lesson_chart.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_colors.h"
 #include "ui/plot_layout/axis_steps.h"
 
 #include <algorithm>
@@ -15,35 +15,23 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kMaxCurvePoints = 300;  // The cost of Qt Charts grows with every point.
+using Against = ChartView::Against;
+
+// The cost of Qt Charts grows with every point.
+constexpr int kMaxCurvePoints = 300;
+constexpr int kMaxUnnamedCurvePoints = 100;
 
 // The widths of lines, in points.
 constexpr double kMainCurveWidth = 1.65;
 constexpr double kSmallChartCurveWidth = 1.25;
 constexpr double kMinorCurveWidth = 0.8;
-constexpr double kHairlineWidth = 0.65;
-
-/// Gives each point the range from the worst worker to the best. It covers the time since the previous point, so that
-/// downsampling hides no dip.
-void addWorkerRange(const LabCurves& curves, report::Line& meanScore)
-{
-    double previousS = -1.0;
-    for (report::Point& point : meanScore.points) {
-        ConfidenceInterval range{point.y, point.y};
-        for (const SeriesBuffer* edge : {&curves.lowestScore, &curves.highestScore}) {
-            for (const QPointF& score : edge->between(previousS, point.x)) {
-                range = {std::min(range.low, score.y()), std::max(range.high, score.y())};
-            }
-        }
-        point.interval = range;
-        previousS = point.x;
-    }
-}
+constexpr double kHairlineWidth = 0.5;
 
 /// Returns a solid line without points, as a style for ChartContents::addCurve().
 report::Line solidCurveStyle(report::ColorRole color, double width, const QString& name = {})
 {
-    return {.name = literalText(name), .colorRole = color, .points = {}, .width = width};
+    const LocalizedText text = name.isEmpty() ? LocalizedText() : literalText(name);
+    return {.name = text, .colorRole = color, .points = {}, .width = width};
 }
 
 report::Line dashedCurveStyle(report::ColorRole color, const QString& name)
@@ -57,34 +45,6 @@ report::Line referenceCurveStyle(const QString& name)
     return dashedCurveStyle(report::ColorRole::ink, name);
 }
 
-QString curveNameOf(const LabRun& run)
-{
-    return RunTexts::numbered(run, RunTexts::shortName(run));
-}
-
-/// Returns the style of the selected run or its rival in a large chart.
-report::Line mainCurveStyle(const LabRun& run)
-{
-    return solidCurveStyle(run.color, kMainCurveWidth, curveNameOf(run));
-}
-
-report::Line smallChartCurveStyle(const LabRun& run)
-{
-    return solidCurveStyle(run.color, kSmallChartCurveWidth, curveNameOf(run));
-}
-
-/// Returns the style of a run that is neither selected nor the rival of the selected run.
-report::Line earlierRunStyle(const LabRun& run, bool isLabeled, bool isLesson)
-{
-    report::Line style = solidCurveStyle(report::ColorRole::resting, kMinorCurveWidth);
-    if (isLesson) {
-        style = report::lessonStepLine(std::size_t(run.number - 1), run.color);
-    }
-    style.name = literalText(curveNameOf(run));
-    style.isBackground = !(isLabeled && isLesson);
-    return style;
-}
-
 /// Returns the duration of a run that is limited only by time, and otherwise 0.
 double plannedSeconds(const Scenario& scenario)
 {
@@ -92,44 +52,152 @@ double plannedSeconds(const Scenario& scenario)
     return hasOtherLimit ? 0.0 : scenario.stop.seconds;
 }
 
-/// Returns the end of a time axis that has room for all runs of \p lab.
-double sharedAxisEndS(const LabSession& lab)
+/// Centralized training sends its data before it begins, and nothing afterward.
+double uploadedBytes(const LabRun& run)
 {
-    constexpr double kMaxPlannedAxisS = 120.0;  // On a longer axis, the start of a run would be too small to see.
-    constexpr double kAllowedOverrun = 1.01;    // A run that ends a little late does not extend the axis.
-    constexpr double kDefaultAxisS = 10.0;
-    const double plannedS = plannedSeconds(lab.shownScenario());
-    double endS = plannedS <= kMaxPlannedAxisS ? plannedS : 0.0;
-    for (const LabRunPtr& run : lab.history().runs()) {
-        const double timeS = run->latest().status.timeS;
-        if (timeS > kAllowedOverrun * endS) {
-            endS = ChartContents::axisEndAfter(timeS);
+    return run.summary ? double(run.summary->dataUpload.bytes) : 0.0;
+}
+
+/// Returns the least traffic that \p run has had at any record after its first message.
+double firstTraffic(const LabRun& run)
+{
+    const SeriesBuffer& traffic = run.curves().traffic;
+    for (std::size_t i = 0; i < traffic.size(); ++i) {
+        if (const double bytes = uploadedBytes(run) + traffic.at(i).y(); bytes > 0.0) {
+            return bytes;
         }
     }
-    return endS > 0.0 ? endS : kDefaultAxisS;
+    return 0.0;
 }
 
-}  // namespace
-
-ChartContents::ChartContents(const LabSession& lab) : m_lab(lab), m_selected(lab.history().selected())
+/// The axis is logarithmic if the run with the least traffic would otherwise be too narrow to read.
+report::Axis trafficAxis(const std::vector<LabRunPtr>& runs)
 {
-    std::vector<RunMark> marks;
-    if (m_selected) {
-        marks = RunTexts::marks(*m_selected);
+    constexpr double kMaxLinearRatio = 10.0;
+    double first = HUGE_VAL;
+    double least = HUGE_VAL;
+    double most = 1.0;
+    for (const LabRunPtr& run : runs) {
+        const double total = uploadedBytes(*run) + run->curves().traffic.valueAt(HUGE_VAL);
+        first = std::min(first, firstTraffic(*run));
+        least = std::min(least, total);
+        most = std::max(most, total);
     }
-    m_common = timeFigure(sharedAxisEndS(lab), marks);
+    report::Axis axis{.isBytes = true, .maximum = ChartContents::axisEndAfter(most)};
+    if (least > 0.0 && most > kMaxLinearRatio * least) {
+        axis.scale = report::Axis::Scale::logarithmic;
+        axis.minimum = first;
+    }
+    return axis;
 }
 
-report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunMark>& marks)
+void addFaultSpans(report::LineFigure& figure, const std::vector<RunMark>& marks)
 {
-    report::LineFigure figure;
-    figure.x = {.maximum = endS, .withUnit = QT_TRANSLATE_NOOP("engine", "%1 s")};
     for (const RunMark& mark : marks) {
         figure.faultSpans.push_back({.name = literalText(mark.label),
                                      .colorRole = report::ColorRole::cut,
                                      .from = mark.fromS,
                                      .to = mark.untilS.value_or(mark.fromS)});
     }
+}
+
+void addSegments(report::LineFigure& figure, const std::vector<QList<QPointF>>& segments, const report::Line& style)
+{
+    for (const QList<QPointF>& points : segments) {
+        report::Line& line = figure.lines.emplace_back(style);
+        for (const QPointF& point : points) {
+            line.points.push_back({point.x(), point.y()});
+        }
+    }
+}
+
+}  // namespace
+
+ChartContents::ChartContents(const LabSession& lab, const ChartView& view)
+    : m_lab(lab),
+      m_view(view),
+      m_selected(lab.history().selected()),
+      m_drawn(lab.drawnRuns()),
+      m_comparison(m_drawn)
+{
+    m_view.showsEachWorker = view.showsEachWorker && m_selected;
+    if (m_view.showsEachWorker) {
+        m_drawn = {m_selected};
+    }
+    std::ranges::stable_partition(m_drawn, [this](const LabRunPtr& run) { return run != m_selected; });
+    m_common.x = horizontalAxis();
+    if (isSelectedRunDrawn()) {
+        addFaultSpans(m_common, RunTexts::marks(*m_selected));
+        for (report::FaultSpan& span : m_common.faultSpans) {
+            span.from = positionOf(*m_selected, span.from);
+            span.to = positionOf(*m_selected, span.to);
+        }
+    }
+}
+
+// --- The horizontal axis ---
+
+report::Axis ChartContents::horizontalAxis() const
+{
+    if (m_view.against == Against::time) {
+        return timeFigure(timeAxisEndS(), {}).x;
+    }
+    if (m_view.against == Against::traffic) {
+        return trafficAxis(m_drawn);
+    }
+    double epochs = 0.0;
+    for (const LabRunPtr& run : m_drawn) {
+        epochs = std::max(epochs, run->curves().epochs.valueAt(HUGE_VAL));
+    }
+    return {.maximum = axisEndAfter(epochs), .withUnit = QT_TRANSLATE_NOOP("engine", "%1 epochs")};
+}
+
+/// Returns the end of a time axis that has room for all runs that are drawn.
+double ChartContents::timeAxisEndS() const
+{
+    constexpr double kMaxPlannedAxisS = 120.0;  // On a longer axis, the start of a run would be too small to see.
+    constexpr double kAllowedOverrun = 1.01;    // A run that ends a little late does not extend the axis.
+    constexpr double kDefaultAxisS = 10.0;
+    const double plannedS = plannedSeconds(m_lab.shownScenario());
+    double endS = plannedS <= kMaxPlannedAxisS ? plannedS : 0.0;
+    for (const LabRunPtr& run : m_drawn) {
+        const double timeS = run->latest().status.timeS;
+        if (timeS > kAllowedOverrun * endS) {
+            endS = axisEndAfter(timeS);
+        }
+    }
+    return endS > 0.0 ? endS : kDefaultAxisS;
+}
+
+double ChartContents::positionOf(const LabRun& run, double timeS) const
+{
+    switch (m_view.against) {
+    case Against::epochs:
+        return run.curves().epochs.valueAt(timeS);
+    case Against::traffic:
+        return uploadedBytes(run) + run.curves().traffic.valueAt(timeS);
+    case Against::time:
+        break;
+    }
+    return timeS;
+}
+
+double ChartContents::timeAt(const LabRun& run, Against against, double x)
+{
+    if (against == Against::time) {
+        return x;
+    }
+    const bool isTraffic = against == Against::traffic;
+    const SeriesBuffer& progress = isTraffic ? run.curves().traffic : run.curves().epochs;
+    const double value = isTraffic ? x - uploadedBytes(run) : x;
+    return value > progress.valueAt(HUGE_VAL) ? HUGE_VAL : progress.timeOf(value);
+}
+
+report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunMark>& marks)
+{
+    report::LineFigure figure;
+    figure.x = {.maximum = endS, .withUnit = QT_TRANSLATE_NOOP("engine", "%1 s")};
+    addFaultSpans(figure, marks);
     return figure;
 }
 
@@ -138,88 +206,160 @@ report::Axis ChartContents::scoreAxis()
     return {.maximum = 100.0, .withUnit = QT_TRANSLATE_NOOP("engine", "%1 %")};
 }
 
-double ChartContents::axisEndAfter(double timeS)
+double ChartContents::axisEndAfter(double value)
 {
-    const double stepS = niceStep(std::max(timeS, 0.01) / 4.0);
-    return (std::floor(timeS / stepS) + 1.0) * stepS;
+    const double step = niceStep(std::max(value, 0.01) / 4.0);
+    return (std::floor(value / step) + 1.0) * step;
 }
+
+// --- Curves ---
 
 void ChartContents::addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style)
 {
-    const std::vector<QList<QPointF>> segments = curve.window(0.0, *figure.x.maximum, kMaxCurvePoints);
-    for (const QList<QPointF>& points : segments) {
-        report::Line& line = figure.lines.emplace_back(style);
-        const bool isLast = &points == &segments.back();
-        if (!isLast) {
-            line.name = {};
+    addSegments(figure, curve.window(0.0, *figure.x.maximum, kMaxCurvePoints), style);
+}
+
+void ChartContents::add(report::LineFigure& figure, const LabRun& run, const SeriesBuffer& curve,
+                        const report::Line& style) const
+{
+    const double fromS = m_view.zoom ? timeAt(run, m_view.against, m_view.zoom->low) : 0.0;
+    const double toS = m_view.zoom ? timeAt(run, m_view.against, m_view.zoom->high) : HUGE_VAL;
+    const int maxPoints = style.name.text.empty() ? kMaxUnnamedCurvePoints : kMaxCurvePoints;
+    std::vector<QList<QPointF>> segments = curve.window(fromS, toS, maxPoints);
+    for (QList<QPointF>& points : segments) {
+        for (QPointF& point : points) {
+            point.setX(positionOf(run, point.x()));
         }
-        for (const QPointF& point : points) {
-            line.points.push_back({point.x(), point.y()});
-        }
+        // A logarithmic axis has no place for the time before the first message.
+        points.removeIf([&figure](const QPointF& point) { return point.x() < figure.x.minimum; });
+    }
+    addSegments(figure, segments, style);
+}
+
+QString ChartContents::nameOf(const LabRun& run) const
+{
+    return RunTexts::numbered(run, m_comparison.label(run));
+}
+
+/// The selected run and its rival are drawn bolder than the others. In a lesson, those have the dashes of their steps.
+report::Line ChartContents::styleOf(const LabRunPtr& run, double frontWidth) const
+{
+    const bool isInFront = m_selected && (run == m_selected || run == m_selected->opponent.lock());
+    if (isInFront) {
+        return solidCurveStyle(run->color, frontWidth, nameOf(*run));
+    }
+    report::Line style = solidCurveStyle(run->color, kMinorCurveWidth);
+    if (m_lab.lesson().isActive()) {
+        style = report::lessonStepLine(std::size_t(run->number - 1), run->color);
+    }
+    style.name = literalText(nameOf(*run));
+    style.isBackground = !m_lab.lesson().isActive() || frontWidth < kMainCurveWidth;
+    return style;
+}
+
+bool ChartContents::isSelectedRunDrawn() const
+{
+    return !m_drawn.empty() && m_drawn.back() == m_selected;
+}
+
+bool ChartContents::showsDetails() const
+{
+    const bool isAlone = m_drawn.size() == 1 || m_lab.lesson().isActive();
+    return isSelectedRunDrawn() && isAlone && !m_view.showsEachWorker;
+}
+
+void ChartContents::addRuns(report::LineFigure& figure, const CurveSelector& curve, double frontWidth) const
+{
+    if (m_view.showsEachWorker) {
+        return;
+    }
+    for (const LabRunPtr& run : m_drawn) {
+        add(figure, *run, curve(run->curves()), styleOf(run, frontWidth));
     }
 }
 
-report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale, const CurveSelector& curve,
-                                                ChartSize size) const
+/// Adds the picked worker of the selected run and, if each worker is to be shown, all others behind it. Those get
+/// colors and names of their own as long as there are enough colors.
+void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) const
 {
-    const bool isLabeled = size == ChartSize::large;
-    report::LineFigure figure = m_common;
-    figure.y.scale = scale;
-    for (const LabRunPtr& run : m_lab.history().runs()) {
-        const bool isRival = m_selected && run == m_selected->opponent.lock();
-        if (isRival) {
-            addCurve(figure, curve(run->curves()), isLabeled ? mainCurveStyle(*run) : smallChartCurveStyle(*run));
-        } else if (run != m_selected) {
-            addCurve(figure, curve(run->curves()), earlierRunStyle(*run, isLabeled, m_lab.lesson().isActive()));
-        }
+    if (!isSelectedRunDrawn()) {
+        return;
     }
-    return figure;
+    const std::map<int, WorkerCurves>& workers = m_selected->curves().workers;
+    const std::optional<int> picked = m_lab.pickedWorker();
+    const auto titleOf = [this](int worker) { return workerTitle(m_selected->scenario, worker); };
+    for (const auto& [worker, curves] : workers) {
+        if (!m_view.showsEachWorker || worker == picked) {
+            continue;
+        }
+        report::Line style = solidCurveStyle(m_selected->color, kHairlineWidth);
+        if (workers.size() <= kRunColors.size()) {
+            style = solidCurveStyle(kRunColors[std::size_t(worker)], kMinorCurveWidth, titleOf(worker));
+        }
+        add(figure, *m_selected, curves.*curve, style);
+    }
+    if (picked && workers.contains(*picked)) {
+        const report::Line style = solidCurveStyle(report::ColorRole::ink, kSmallChartCurveWidth, titleOf(*picked));
+        add(figure, *m_selected, workers.at(*picked).*curve, style);
+    }
 }
+
+/// Gives each point of the selected run's score, which is the last line, the range from the worst worker to the best.
+/// It covers the time since the previous point, so that downsampling hides no dip.
+void ChartContents::addWorkerRange(report::LineFigure& figure) const
+{
+    const LabCurves& curves = m_selected->curves();
+    std::optional<double> previousS;
+    for (report::Point& point : figure.lines.back().points) {
+        constexpr double kRoundingS = 1e-6;
+        const double timeS = timeAt(*m_selected, m_view.against, point.x) + kRoundingS;
+        ConfidenceInterval range{point.y, point.y};
+        for (const SeriesBuffer* edge : {&curves.lowestScore, &curves.highestScore}) {
+            for (const QPointF& score : edge->between(previousS.value_or(timeS - 2.0 * kRoundingS), timeS)) {
+                range = {std::min(range.low, score.y()), std::max(range.high, score.y())};
+            }
+        }
+        point.interval = range;
+        previousS = timeS;
+    }
+}
+
+// --- Figures ---
 
 report::LineFigure ChartContents::timeSeries(report::Axis::Scale scale, const std::string& metric) const
 {
-    const auto curve = [&metric](const LabCurves& curves) -> const SeriesBuffer& {
-        static const SeriesBuffer none;
-        return curves.measured.contains(metric) ? curves.measured.at(metric) : none;
-    };
-    report::LineFigure figure = withOtherRuns(scale, curve, ChartSize::large);
-    figure.y.withUnit = scoreAxis().withUnit;
-    if (!m_selected) {
-        return figure;
+    report::LineFigure figure = m_common;
+    figure.y = {.scale = scale, .withUnit = scoreAxis().withUnit};
+    for (const LabRunPtr& run : m_drawn) {
+        if (run->curves().measured.contains(metric)) {
+            add(figure, *run, run->curves().measured.at(metric), styleOf(run, kMainCurveWidth));
+        }
     }
-    const LabCurves& curves = m_selected->curves();
-    addCurve(figure, curve(curves), mainCurveStyle(*m_selected));
-    if (curves.predicted.contains(metric)) {
-        addCurve(figure, curves.predicted.at(metric), referenceCurveStyle(tr("formula")));
+    if (m_selected && m_selected->curves().predicted.contains(metric)) {
+        add(figure, *m_selected, m_selected->curves().predicted.at(metric), referenceCurveStyle(tr("formula")));
     }
     return figure;
 }
 
 report::LineFigure ChartContents::scores() const
 {
-    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, ChartSize::large);
+    report::LineFigure figure = m_common;
     figure.y = scoreAxis();
-    if (!m_selected) {
-        return figure;
-    }
     const double target = m_lab.shownScenario().effectiveTargetAccuracy();
-    if (target > 0.0) {
+    if (target > 0.0 && !m_drawn.empty()) {
         figure.targetLine = {{}, 100.0 * target};
     }
-    const LabCurves& curves = m_selected->curves();
-    const bool isRace = !m_selected->opponent.expired();
-    if (effectiveWorkerCount(m_selected->scenario) > 1 && !isRace) {
-        QString name;
-        if (curves.averagedScore.newest()) {
-            const bool hasServer = m_selected->latest().status.server.has_value();
-            name = hasServer ? tr("server’s model") : tr("averaged model");
-        }
-        addCurve(figure, curves.averagedScore, solidCurveStyle(m_selected->color, kHairlineWidth, name));
+    if (showsDetails() && effectiveWorkerCount(m_selected->scenario) > 1 && m_selected->opponent.expired()) {
+        const bool hasServer = m_selected->latest().status.server.has_value();
+        const QString name = hasServer ? tr("server’s model") : tr("averaged model");
+        add(figure, *m_selected, m_selected->curves().averagedScore,
+            solidCurveStyle(m_selected->color, kHairlineWidth, name));
     }
-    addCurve(figure, curves.score, mainCurveStyle(*m_selected));
-    if (curves.score.newest()) {
-        addWorkerRange(curves, figure.lines.back());
+    addRuns(figure, &LabCurves::score, kMainCurveWidth);
+    if (isSelectedRunDrawn() && !m_view.showsEachWorker && m_selected->curves().score.newest()) {
+        addWorkerRange(figure);
     }
+    addWorkers(figure, &WorkerCurves::score);
     return figure;
 }
 
@@ -227,32 +367,37 @@ report::LineFigure ChartContents::values() const
 {
     report::LineFigure figure = m_common;
     for (const LabRunPtr& run : m_lab.history().shownRuns()) {
+        if (m_view.showsEachWorker || !run->isChecked) {
+            continue;
+        }
         // In a race, one curve of each run carries its name. That of a crashed worker ends too early for it.
         bool needsName = !run->opponent.expired();
-        for (const SeriesBuffer& curve : run->curves().values) {
+        for (const auto& [worker, curves] : run->curves().workers) {
             QString name;
-            if (needsName && curve.newest()) {
-                name = curveNameOf(*run);
+            if (needsName && curves.value.newest()) {
+                name = nameOf(*run);
                 needsName = false;
             }
-            addCurve(figure, curve, solidCurveStyle(run->color, kHairlineWidth, name));
+            add(figure, *run, curves.value, solidCurveStyle(run->color, kHairlineWidth, name));
         }
     }
-    if (m_selected && m_selected->curves().trueMean) {
+    addWorkers(figure, &WorkerCurves::value);
+    if (isSelectedRunDrawn() && m_selected->curves().trueMean) {
         const double mean = *m_selected->curves().trueMean;
         report::Line& line = figure.lines.emplace_back(referenceCurveStyle(tr("true mean")));
-        line.points = {{0.0, mean}, {*figure.x.maximum, mean}};
+        line.points = {{figure.x.minimum.value_or(0.0), mean}, {*figure.x.maximum, mean}};
     }
     return figure;
 }
 
 report::LineFigure ChartContents::losses() const
 {
-    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::trainLoss, ChartSize::compact);
-    if (m_selected) {
-        addCurve(figure, m_selected->curves().testLoss, dashedCurveStyle(m_selected->color, tr("test loss")));
-        addCurve(figure, m_selected->curves().trainLoss, smallChartCurveStyle(*m_selected));
+    report::LineFigure figure = m_common;
+    if (showsDetails()) {
+        add(figure, *m_selected, m_selected->curves().testLoss, dashedCurveStyle(m_selected->color, tr("test loss")));
     }
+    addRuns(figure, &LabCurves::trainLoss, kSmallChartCurveWidth);
+    addWorkers(figure, &WorkerCurves::trainLoss);
     return figure;
 }
 
@@ -260,23 +405,23 @@ report::LineFigure ChartContents::messages(std::uint64_t budget) const
 {
     report::LineFigure figure = m_common;
     report::Line& limit = figure.lines.emplace_back(referenceCurveStyle(tr("budget: %1").arg(budget)));
-    limit.points = {{0.0, double(budget)}, {*figure.x.maximum, double(budget)}};
+    limit.points = {{figure.x.minimum.value_or(0.0), double(budget)}, {*figure.x.maximum, double(budget)}};
     if (m_selected) {
         const SeriesBuffer& curve = m_selected->curves().messages;
         const double sent = curve.newest().value_or(QPointF()).y();
         const report::ColorRole color = sent > double(budget) ? report::ColorRole::failed : m_selected->color;
-        addCurve(figure, curve, solidCurveStyle(color, kMainCurveWidth, tr("sent: %1").arg(fixedText(sent, 0))));
+        add(figure, *m_selected, curve,
+            solidCurveStyle(color, kMainCurveWidth, tr("sent: %1").arg(fixedText(sent, 0))));
     }
     return figure;
 }
 
 report::LineFigure ChartContents::divergences() const
 {
-    report::LineFigure figure =
-        withOtherRuns(report::Axis::Scale::logarithmic, &LabCurves::divergence, ChartSize::compact);
-    if (m_selected) {
-        addCurve(figure, m_selected->curves().divergence, smallChartCurveStyle(*m_selected));
-    }
+    report::LineFigure figure = m_common;
+    figure.y.scale = report::Axis::Scale::logarithmic;
+    addRuns(figure, &LabCurves::divergence, kSmallChartCurveWidth);
+    addWorkers(figure, &WorkerCurves::distance);
     return figure;
 }
 

@@ -7,19 +7,26 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/plot/image_actions.h"
+#include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QKeyEvent>
 #include <QLabel>
+#include <QPushButton>
+#include <QStandardItemModel>
 
 namespace gossip::ui {
 
 namespace {
 
 constexpr int kCurveLabelWidth = 136;
+constexpr Px kMinWidthForTwoCharts(460);
+constexpr Px kMinWidthForToolsBesideTitle(600);
 
 QString mutedHtml(const QString& text)
 {
@@ -74,87 +81,257 @@ QString headlineScoreText(std::optional<double> score, double target)
     return percentText(score, 0);
 }
 
-QLabel* makeChartTitle(const QString& text, const QString& help)
+QPushButton* makeChartLink(const QString& text)
 {
-    auto* title = new QLabel(text);
-    title->setTextFormat(Qt::RichText);
-    if (!help.isEmpty()) {
-        title->setToolTip(QStringLiteral("<p>%1</p>").arg(help));  // Only rich text wraps.
-    }
-    title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    return title;
+    auto* link = new QPushButton(text);
+    setRole(link, "link");
+    return link;
 }
 
 }  // namespace
 
-LabCharts::LabCharts(const LabSession& lab, QWidget* parent)
+LabCharts::LabCharts(LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
-      m_headline(makeChartTitle({}, tr("How well the models that the workers hold do on the test samples. The shaded "
+      m_main(
+          makePanel(tr("Accuracy"), tr("How well the models that the workers hold do on the test samples. The shaded "
                                        "band reaches from the worst worker to the best."))),
-      m_lossTitle(makeChartTitle(
-          {}, tr("The mean cross-entropy of the workers’ models. Lower is better. Label smoothing, if it is on, "
-                 "softens the labels in training only, and so keeps the training loss above the test loss."))),
-      m_divergenceTitle(makeChartTitle({}, tr("The consensus distance: how far the workers’ parameters are from their "
-                                              "mean. Gossip pulls them together."))),
-      m_observedTitle(makeChartTitle({}, {})),
-      m_lossPanel(new QWidget),
+      m_loss(
+          makePanel(tr("Training loss"),
+                    tr("The mean cross-entropy of the workers’ models. Lower is better. Label smoothing, if it is on, "
+                       "softens the labels in training only, and so keeps the training loss above the test loss."))),
+      m_divergence(makePanel(tr("Parameter divergence"),
+                             tr("The consensus distance: how far the workers’ parameters are from their "
+                                "mean. Gossip pulls them together."))),
+      m_observed(makePanel({}, {})),
       m_lowerRow(new QWidget),
-      m_main(new TimeChart(tr("Accuracy"), kCurveLabelWidth)),
-      m_loss(new TimeChart(tr("Training loss"), 0)),
-      m_divergence(new TimeChart(tr("Parameter divergence"), 0)),
-      m_observed(new TimeChart({}, kCurveLabelWidth))
+      m_tools(new QWidget),
+      m_eachWorker(new QCheckBox(tr("Each worker"))),
+      m_againstLabel(new QLabel(tr("Against"))),
+      m_against(new QComboBox),
+      m_pickedWorker(makeChartLink({})),
+      m_allCharts(makeChartLink(tr("Show all charts"))),
+      m_toDivergence(makeChartLink(tr("Show divergence"))),
+      m_toLoss(makeChartLink(tr("Show loss")))
 {
-    auto* lossColumn = new QVBoxLayout(m_lossPanel);
-    lossColumn->setContentsMargins({});
-    lossColumn->addWidget(m_lossTitle);
-    lossColumn->addWidget(m_loss, 1);
-    auto* divergenceColumn = new QVBoxLayout;
-    divergenceColumn->addWidget(m_divergenceTitle);
-    divergenceColumn->addWidget(m_divergence, 1);
+    makeTools();
+    m_main.titleRow->addWidget(m_tools);
+    m_loss.titleRow->addWidget(m_toDivergence);
+    m_divergence.titleRow->addWidget(m_toLoss);
     auto* lowerRow = new QHBoxLayout(m_lowerRow);
     lowerRow->setContentsMargins({});
     lowerRow->setSpacing(6);
-    lowerRow->addWidget(m_lossPanel, 1);
-    lowerRow->addLayout(divergenceColumn, 1);
+    lowerRow->addWidget(m_loss.widget, 1);
+    lowerRow->addWidget(m_divergence.widget, 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(m_headline);
-    column->addWidget(m_main, 7);
-    column->addSpacing(8);
+    column->setSpacing(4);
+    column->addWidget(m_main.widget, 8);
     column->addWidget(m_lowerRow, 5);
-    column->addWidget(m_observedTitle);
-    column->addWidget(m_observed, 7);
-    for (const TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
-        connect(chart, &TimeChart::timePicked, this, &LabCharts::timePicked);
+    column->addWidget(m_observed.widget, 7);
+    for (const Panel* panel : panels()) {
+        connectChart(*panel);
     }
-    for (TimeChart* lower : {m_loss, m_divergence, m_observed}) {
-        lower->hideFaultLabels();
+    for (const QPushButton* link : {m_toDivergence, m_toLoss}) {
+        connect(link, &QPushButton::clicked, this, [this] {
+            m_prefersDivergence = !m_prefersDivergence;
+            refresh();
+        });
     }
+    // A new run would begin outside the zoom.
+    connect(&lab.control(), &RunSession::started, this, [this] { setZoom(std::nullopt); });
     addImageActions(*this);  // The small charts need the titles and the names of the large one.
 }
 
-void LabCharts::refresh(std::optional<double> momentS)
+LabCharts::Panel LabCharts::makePanel(const QString& name, const QString& help)
 {
-    const ChartContents contents(m_lab);
+    Panel panel{
+        .widget = new QWidget(this), .titleRow = new QHBoxLayout, .title = new QLabel, .chart = new TimeChart(name, 0)};
+    panel.title->setTextFormat(Qt::RichText);
+    panel.title->setToolTip(QStringLiteral("<p>%1</p><p>%2</p>").arg(help, panel.chart->accessibleDescription()));
+    panel.title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    panel.titleRow->addWidget(panel.title, 1);
+    auto* column = new QVBoxLayout(panel.widget);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(panel.titleRow);
+    column->addWidget(panel.chart, 1);
+    return panel;
+}
+
+void LabCharts::makeTools()
+{
+    m_eachWorker->setToolTip(tr("Draw the workers of the selected run one by one"));
+    m_pickedWorker->setToolTip(tr("Stop drawing this worker"));
+    setRole(m_againstLabel, "muted");
+    m_against->setAccessibleName(m_againstLabel->text());
+    m_against->setToolTip(tr("What the horizontal axis measures"));
+    m_against->addItem(tr("Time"), int(ChartView::Against::time));
+    m_against->addItem(tr("Epochs"), int(ChartView::Against::epochs));
+    m_against->addItem(tr("Traffic"), int(ChartView::Against::traffic));
+    auto* row = new QHBoxLayout(m_tools);
+    row->setContentsMargins({});
+    row->addStretch();
+    for (QWidget* tool :
+         std::initializer_list<QWidget*>{m_allCharts, m_pickedWorker, m_eachWorker, m_againstLabel, m_against}) {
+        row->addWidget(tool);
+    }
+    connect(m_eachWorker, &QCheckBox::toggled, this, [this](bool isOn) {
+        m_view.showsEachWorker = isOn;
+        refresh();
+    });
+    connect(m_against, &QComboBox::currentIndexChanged, this, [this] {
+        m_view.against = ChartView::Against(m_against->currentData().toInt());
+        setZoom(std::nullopt);
+    });
+    connect(m_pickedWorker, &QPushButton::clicked, this, [this] { m_lab.pickWorker(std::nullopt); });
+    connect(m_allCharts, &QPushButton::clicked, this, [this] { enlarge(nullptr); });
+}
+
+void LabCharts::connectChart(const Panel& panel)
+{
+    connect(panel.chart, &TimeChart::crosshairMoved, this, &LabCharts::setCrosshair);
+    connect(panel.chart, &TimeChart::zoomChanged, this, &LabCharts::setZoom);
+    connect(panel.chart, &TimeChart::activated, this,
+            [this, &panel] { enlarge(hasEnlargedChart() ? nullptr : &panel); });
+}
+
+void LabCharts::setZoom(const ChartZoom& zoom)
+{
+    m_view.zoom = zoom;
+    m_zoomedData = zoom ? dataKeyOf(m_lab.shownScenario()) : std::string();
+    refresh();
+}
+
+void LabCharts::setCrosshair(std::optional<double> x)
+{
+    m_crosshair = x;
+    for (const Panel* panel : panels()) {
+        panel->chart->setCrosshair(x);
+    }
+    refreshTitles();
+    Q_EMIT momentChanged();
+}
+
+std::optional<double> LabCharts::momentS() const
+{
+    const LabRunPtr& run = m_lab.history().selected();
+    if (!run || !m_crosshair) {
+        return std::nullopt;
+    }
+    const double timeS = ChartContents::timeAt(*run, m_view.against, *m_crosshair);
+    return timeS < run->latest().status.timeS ? std::optional(timeS) : std::nullopt;
+}
+
+/// \param panel  Null to show all charts again.
+void LabCharts::enlarge(const Panel* panel)
+{
+    m_enlarged = panel;
+    // The tools stay in view, and so belong to the topmost chart.
+    (panel != nullptr ? panel : &m_main)->titleRow->addWidget(m_tools);
+    Q_EMIT enlargedChartChanged();
+    refresh();
+}
+
+void LabCharts::resizeEvent(QResizeEvent*)
+{
+    refresh();
+}
+
+void LabCharts::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape && hasEnlargedChart()) {
+        enlarge(nullptr);
+    } else {
+        event->ignore();
+    }
+}
+
+/// Decides which charts are in view. If two do not fit side by side, a link switches between them.
+void LabCharts::arrange()
+{
+    const bool isTraining = m_lab.shownScenario().workload == Workload::training;
+    const bool isObserving = m_messageBudget || report::lessonTimeSeriesAxis(m_observedMetric);
+    const bool mustChoose = isTraining && width() < kMinWidthForTwoCharts.rounded();
+    std::vector<const Panel*> shown = {&m_main};
+    if (isObserving) {
+        shown.push_back(&m_observed);
+    } else if (!isTraining || (mustChoose && m_prefersDivergence)) {
+        shown.push_back(&m_divergence);
+    } else if (mustChoose) {
+        shown.push_back(&m_loss);
+    } else {
+        shown.insert(shown.end(), {&m_loss, &m_divergence});
+    }
+    const bool hasLostItsData = (m_enlarged == &m_loss && !isTraining) || (m_enlarged == &m_observed && !isObserving);
+    if (hasLostItsData) {
+        return enlarge(nullptr);
+    }
+    if (hasEnlargedChart()) {
+        shown = {m_enlarged};
+    }
+    for (const Panel* panel : panels()) {
+        const bool isTopmost = panel == shown.front();
+        panel->widget->setVisible(std::ranges::count(shown, panel) > 0);
+        panel->chart->setLabeling(isTopmost || panel == &m_observed ? kCurveLabelWidth : 0, isTopmost);
+    }
+    m_lowerRow->setVisible(!m_loss.widget->isHidden() || !m_divergence.widget->isHidden());
+    m_toDivergence->setVisible(mustChoose && !hasEnlargedChart());
+    m_toLoss->setVisible(mustChoose && !hasEnlargedChart());
+    const bool hasRoomBeside = width() >= kMinWidthForToolsBesideTitle.rounded();
+    m_main.titleRow->setDirection(hasRoomBeside ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
+}
+
+void LabCharts::refreshTools()
+{
+    const Scenario& scenario = m_lab.shownScenario();
+    const int epochsRow = m_against->findData(int(ChartView::Against::epochs));
+    const bool hasEpochs = scenario.workload == Workload::training;
+    static_cast<QStandardItemModel*>(m_against->model())->item(epochsRow)->setEnabled(hasEpochs);
+    if (!hasEpochs && m_against->currentIndex() == epochsRow) {
+        m_against->setCurrentIndex(0);
+    }
+    const std::optional<int> picked = m_lab.pickedWorker();
+    m_pickedWorker->setVisible(picked && m_lab.history().selected());
+    m_pickedWorker->setText(picked ? workerTitle(scenario, *picked) + QStringLiteral(" ×") : QString());
+    m_eachWorker->setEnabled(m_lab.history().selected() != nullptr);
+    m_allCharts->setVisible(hasEnlargedChart());
+}
+
+void LabCharts::refresh()
+{
+    if (m_view.zoom && m_zoomedData != dataKeyOf(m_lab.shownScenario())) {
+        m_view.zoom.reset();
+    }
+    refreshTools();
+    arrange();
+    const ChartContents contents(m_lab, m_view);
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
     const LabRunPtr& run = m_lab.history().selected();
-    const LabMoment moment = chartedMoment(run, momentS);
-    const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
-    m_headline->setText(headline(moment));
-    m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss, run) + mutedHtml(tr("- - test loss")));
-    m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance, run) + rivalAtZeroHtml(run));
-    m_lossPanel->setVisible(isTraining);
-    m_main->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
-    m_loss->setFigure(contents.losses());
-    // A distance of 0 is a gap on the logarithmic axis, so measurements without a line mean that the models are equal.
-    const bool isMeasured = run && run->curves().divergence.size() > 1;
-    m_divergence->setFigure(contents.divergences(), isMeasured ? tr("All workers hold the same model.") : QString());
-    refreshObserved(contents);
-    for (TimeChart* chart : {m_main, m_loss, m_divergence, m_observed}) {
-        chart->setCursorTime(momentS);
+    for (const Panel* panel : panels()) {
+        panel->chart->setZoom(m_view.zoom);
     }
+    m_main.chart->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
+    m_loss.chart->setFigure(contents.losses());
+    // A distance of 0 is a gap on the logarithmic axis, so measurements without a line mean that the models are equal.
+    const bool isMeasured = run && run->isChecked && run->curves().divergence.size() > 1 && !m_view.zoom;
+    m_divergence.chart->setFigure(contents.divergences(),
+                                  isMeasured ? tr("All workers hold the same model.") : QString());
+    refreshObserved(contents);
+    m_showsTestLoss = contents.showsDetails();
+    refreshTitles();
+}
+
+void LabCharts::refreshTitles()
+{
+    const LabRunPtr& run = m_lab.history().selected();
+    const LabMoment moment = chartedMoment(run, momentS());
+    const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
+    const QString lossKey = m_showsTestLoss ? mutedHtml(tr("- - test loss")) : QString();
+    m_main.title->setText(headline(moment));
+    m_loss.title->setText(titleHtml(*m_loss.chart, row.trainLoss, run) + lossKey);
+    m_divergence.title->setText(titleHtml(*m_divergence.chart, row.consensusDistance, run) + rivalAtZeroHtml(run));
+    m_observed.title->setText(titleHtml(*m_observed.chart, std::nullopt, {}));
 }
 
 /// Returns the text for the main chart while it has no lines.
@@ -171,19 +348,14 @@ QString LabCharts::invitation() const
 
 void LabCharts::refreshObserved(const ChartContents& contents)
 {
-    const std::optional<report::Axis> axis = report::lessonTimeSeriesAxis(m_observedMetric);
-    const bool isShown = axis || m_messageBudget;
-    m_lowerRow->setVisible(!isShown);
-    m_observedTitle->setVisible(isShown);
-    m_observed->setVisible(isShown);
+    TimeChart& chart = *m_observed.chart;
     if (m_messageBudget) {
-        m_observed->setAccessibleName(tr("Messages sent"));
-        m_observed->setFigure(contents.messages(*m_messageBudget));
-    } else if (axis) {
-        m_observed->setAccessibleName(engineText(axis->title));
-        m_observed->setFigure(contents.timeSeries(axis->scale, m_observedMetric));
+        chart.setAccessibleName(tr("Messages sent"));
+        chart.setFigure(contents.messages(*m_messageBudget));
+    } else if (const std::optional<report::Axis> axis = report::lessonTimeSeriesAxis(m_observedMetric)) {
+        chart.setAccessibleName(engineText(axis->title));
+        chart.setFigure(contents.timeSeries(axis->scale, m_observedMetric));
     }
-    m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
 }
 
 QString LabCharts::headline(const LabMoment& moment) const

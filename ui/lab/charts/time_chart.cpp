@@ -3,6 +3,7 @@
 
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot_layout/label_layout.h"
 #include "ui/report/figure_parts.h"
@@ -10,9 +11,10 @@
 #include <QGraphicsLayout>
 #include <QKeyEvent>
 #include <QLineSeries>
-#include <QTextDocument>
+#include <QPushButton>
 #include <QToolTip>
 #include <QValueAxis>
+#include <QWheelEvent>
 
 #include <algorithm>
 #include <cmath>
@@ -30,6 +32,44 @@ constexpr double kHeadroom = 2.0;  // In pixels, for a line at the very top.
 
 const TextOf kWindowText = [](const LocalizedText& text) { return engineText(text); };
 
+/// Returns the point of \p line that is nearest to \p x, or null if the line does not come within \p reach of it.
+const report::Point* pointNear(const report::Line& line, double x, double reach)
+{
+    const std::vector<report::Point>& points = line.points;
+    if (points.empty() || x < points.front().x - reach || x > points.back().x + reach) {
+        return nullptr;
+    }
+    return &*std::ranges::min_element(points, {}, [x](const report::Point& point) { return std::abs(point.x - x); });
+}
+
+/// A point that the crosshair reads.
+struct CrosshairReading {
+    const report::Line* line;
+    const report::Point* point;
+};
+
+/// Returns one reading for each named curve that reaches \p x, with the highest first.
+std::vector<CrosshairReading> readingsAt(const report::LineFigure& figure, const AxisMap& axis, double x)
+{
+    constexpr double kReachShare = 0.01;
+    const double reach = valueAtShare(axis, axis.share(x) + kReachShare) - x;
+    std::vector<CrosshairReading> readings;
+    for (const report::Line& line : figure.lines) {
+        const bool isRead = !readings.empty() && readings.back().line->name.str() == line.name.str();
+        const report::Point* point = line.name.text.empty() || isRead ? nullptr : pointNear(line, x, reach);
+        if (point != nullptr) {
+            readings.push_back({&line, point});
+        }
+    }
+    std::ranges::stable_sort(readings, std::greater(), [](const CrosshairReading& each) { return each.point->y; });
+    return readings;
+}
+
+QString valueWithUnit(const report::Axis& axis, double value, int digits)
+{
+    return kWindowText({axis.withUnit, {axisValueText(axis, value, digits, kWindowText).toStdString()}});
+}
+
 }  // namespace
 
 QColor curveColor(report::ColorRole role)
@@ -41,6 +81,7 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     : QChartView(parent),
       m_labelWidth(labelWidth),
       m_magnification(magnification),
+      m_reset(new QPushButton(tr("Zoomed. Reset"), this)),
       m_timeAxis(new QValueAxis(this)),
       m_valueAxis(new QValueAxis(this))
 {
@@ -59,6 +100,13 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     setMinimumSize(120, 70);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setFocusPolicy(Qt::TabFocus);
+    setAccessibleDescription(
+        tr("The wheel or + and − zoom, dragging or Shift with the arrow keys pans, and 0 resets. A "
+           "double click or Enter enlarges a chart."));
+    setRole(m_reset, "link");
+    m_reset->setFocusPolicy(Qt::NoFocus);
+    m_reset->hide();
+    connect(m_reset, &QPushButton::clicked, this, [this] { changeZoom(std::nullopt); });
     viewport()->setMouseTracking(true);
     viewport()->setAcceptDrops(false);  // Otherwise the view would swallow files that are dropped on the window.
 }
@@ -68,20 +116,44 @@ void TimeChart::setFigure(report::LineFigure figure, const QString& emptyText)
     m_figure = std::move(figure);
     m_emptyText = emptyText;
     m_axes.fit(m_figure);
+    m_wholeAxis = m_axes.x;
+    showFigure();
+}
+
+void TimeChart::setLabeling(int labelWidth, bool labelsFaults)
+{
+    m_labelWidth = labelWidth;
+    m_labelsFaults = labelsFaults;
+}
+
+void TimeChart::setZoom(const ChartZoom& zoom)
+{
+    if (zoom != m_zoom) {
+        m_zoom = zoom;
+        showFigure();
+    }
+}
+
+void TimeChart::showFigure()
+{
+    m_inView = m_zoom ? croppedFigure(m_figure, *m_zoom) : m_figure;
+    m_axes.fit(m_inView);
     updateSeries();
     viewport()->update();
 }
 
-void TimeChart::setCursorTime(std::optional<double> timeS)
+void TimeChart::setCrosshair(std::optional<double> x)
 {
-    m_cursorS = timeS;
-    viewport()->update();
+    if (x != m_crosshair) {
+        m_crosshair = x;
+        viewport()->update();
+    }
 }
 
 /// The margins depend on the labels only if these are very long, so that the chart stands still while its lines grow.
 void TimeChart::placeAxes()
 {
-    const double tickWidth = widestTick(m_figure.y, m_axes.y, kWindowText) * pixelsPerPoint() + scaled(6.0);
+    const double tickWidth = widestTick(m_inView.y, m_axes.y, kWindowText) * pixelsPerPoint() + scaled(6.0);
     const double minTop = scaled(hasLabels() ? kChartRowHeight : 7.0);
     const double left = std::max(scaled(kValueLabelWidth), tickWidth);
     const double top = std::max(minTop, faultLabels().height() * pixelsPerPoint());
@@ -97,9 +169,12 @@ void TimeChart::updateSeries()
 {
     placeAxes();
     chart()->setPlotArea(plotRect().adjusted(0.0, -kHeadroom, 0.0, 0.0));
-    m_timeAxis->setRange(m_axes.x.low, m_axes.x.high);
+    m_timeAxis->setRange(0.0, 1.0);
     m_valueAxis->setRange(0.0, 1.0 + kHeadroom / plotRect().height());
-    while (m_series.size() < m_figure.lines.size()) {
+    m_reset->setVisible(m_zoom && hasLabels());
+    m_reset->adjustSize();
+    m_reset->move(plotRect().bottomRight().toPoint() - m_reset->rect().bottomRight() - QPoint(0, 2));
+    while (m_series.size() < m_inView.lines.size()) {
         QLineSeries* series = m_series.emplace_back(new QLineSeries);
         chart()->addSeries(series);
         series->attachAxis(m_timeAxis);
@@ -107,15 +182,15 @@ void TimeChart::updateSeries()
     }
     for (std::size_t i = 0; i < m_series.size(); ++i) {
         QList<QPointF> points;
-        if (i < m_figure.lines.size()) {
-            QPen pen = penOf(strokeOf(m_figure.lines[i]), pixelsPerPoint(), theme().dark);
+        if (i < m_inView.lines.size()) {
+            QPen pen = penOf(strokeOf(m_inView.lines[i]), pixelsPerPoint(), theme().dark);
             pen.setJoinStyle(Qt::BevelJoin);  // Round joins are slower.
-            if (m_figure.lines[i].dashes.empty()) {
+            if (m_inView.lines[i].dashes.empty()) {
                 // Qt Charts draws each segment of a solid line by itself, so flat ends would leave seams.
                 pen.setCapStyle(Qt::RoundCap);
             }
             m_series[i]->setPen(pen);
-            points = seriesPoints(m_figure.lines[i]);
+            points = seriesPoints(m_inView.lines[i]);
         }
         if (points != m_series[i]->points()) {  // Replacing the points is expensive, and most lines do not change.
             m_series[i]->replace(points);
@@ -123,13 +198,13 @@ void TimeChart::updateSeries()
     }
 }
 
-/// Returns the points of \p line with each value as a fraction of the plot's height, whatever the scale of the axis.
+/// Returns the points of \p line as fractions of the plot's width and height, whatever the scales of the axes.
 QList<QPointF> TimeChart::seriesPoints(const report::Line& line) const
 {
     constexpr double kFarAbove = 2.0;
     QList<QPointF> points;
     for (const report::Point& point : line.points) {
-        points.append({point.x, std::min(m_axes.y.share(point.y), kFarAbove)});
+        points.append({m_axes.x.share(point.x), std::min(m_axes.y.share(point.y), kFarAbove)});
     }
     return points;
 }
@@ -162,16 +237,16 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
     painter->scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
     Canvas canvas(*painter, theme().dark);
     canvas.setSharp(true);
-    drawAxes(m_figure, m_axes, {.overhang = viewport()->width() / pixelsPerPoint() - m_axes.plot.right()}, kWindowText,
+    drawAxes(m_inView, m_axes, {.overhang = viewport()->width() / pixelsPerPoint() - m_axes.plot.right()}, kWindowText,
              canvas);
     faultLabels().draw(m_axes, canvas);
     canvas.setSharp(false);
-    for (const report::Line& line : m_figure.lines) {
+    for (const report::Line& line : m_inView.lines) {
         drawBand(line, m_axes, canvas);
     }
     painter->restore();
     painter->setFont(uiFont(int(kChartTextSize * m_magnification)));
-    if (m_figure.lines.empty()) {
+    if (m_inView.lines.empty()) {
         painter->setPen(theme().muted);
         const QRectF upperHalf = plotRect().adjusted(0.0, 0.0, 0.0, -plotRect().height() / 2.0);
         painter->drawText(upperHalf, Qt::AlignCenter | Qt::TextWordWrap, m_emptyText);
@@ -181,7 +256,7 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
 FaultLabels TimeChart::faultLabels() const
 {
     static const report::LineFigure withoutFaults;
-    const report::LineFigure& labeled = m_labelsFaults ? m_figure : withoutFaults;
+    const report::LineFigure& labeled = m_labelsFaults ? m_inView : withoutFaults;
     const double widthInPoints = (viewport()->width() - scaled(kValueLabelWidth)) / pixelsPerPoint();
     return {labeled, widthInPoints, kWindowText};
 }
@@ -192,10 +267,8 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
         drawTargetLabel(*painter);
         drawLineLabels(*painter);
     }
-    if (m_cursorS) {
-        const double x = m_axes.x.position(*m_cursorS) * pixelsPerPoint();
-        painter->setPen(theme().ink);
-        painter->drawLine(QLineF(x, plotRect().top(), x, plotRect().bottom()));
+    if (m_crosshair) {
+        drawCrosshair(*painter);
     }
     if (hasFocus()) {
         painter->setPen(theme().primary);
@@ -204,18 +277,32 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
     }
 }
 
+void TimeChart::drawCrosshair(QPainter& painter) const
+{
+    const double x = m_axes.x.position(*m_crosshair) * pixelsPerPoint();
+    painter.setPen(theme().ink);
+    painter.drawLine(QLineF(x, plotRect().top(), x, plotRect().bottom()));
+    painter.setPen(Qt::NoPen);
+    for (const auto& [line, point] : readingsAt(m_figure, m_axes.x, *m_crosshair)) {
+        if (m_axes.x.low <= point->x && point->x <= m_axes.x.high) {
+            painter.setBrush(curveColor(line->colorRole));
+            painter.drawEllipse(m_axes.at(point->x, point->y) * pixelsPerPoint(), scaled(3.0), scaled(3.0));
+        }
+    }
+}
+
 /// The label stands at the left, where the curves are still far below the target and have no names.
 void TimeChart::drawTargetLabel(QPainter& painter) const
 {
-    if (!m_figure.targetLine) {
+    if (!m_inView.targetLine) {
         return;
     }
     const double rowHeight = scaled(kLineLabelHeight);
-    const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
+    const double y = m_axes.y.position(m_inView.targetLine->at) * pixelsPerPoint();
     painter.setFont(uiFont(int(kChartTextSize * m_magnification)));
     painter.setPen(theme().muted);
     drawOnBackdrop(painter, {plotRect().left() + scaled(4.0), y - rowHeight / 2.0 - 1.0},
-                   tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
+                   tr("target %1").arg(compactPercentText(m_inView.targetLine->at / 100.0)));
 }
 
 /// The backdrop keeps lines from striking the text through.
@@ -234,11 +321,17 @@ void TimeChart::drawLineLabels(QPainter& painter) const
 {
     std::vector<const report::Line*> labeled;
     std::vector<double> wantedCenters;
-    for (const report::Line& line : m_figure.lines) {
-        if (!line.name.text.empty() && !line.points.empty()) {
-            labeled.push_back(&line);
-            wantedCenters.push_back(m_axes.y.position(line.points.back().y) * pixelsPerPoint());
+    for (const report::Line& line : m_inView.lines) {
+        if (line.name.text.empty() || line.points.empty()) {
+            continue;
         }
+        if (!labeled.empty() && labeled.back()->name.str() == line.name.str()) {
+            labeled.pop_back();  // Only the last piece of a curve gets its name.
+        }
+        labeled.push_back(&line);
+    }
+    for (const report::Line* line : labeled) {
+        wantedCenters.push_back(m_axes.y.position(line->points.back().y) * pixelsPerPoint());
     }
     const double rowHeight = scaled(kLineLabelHeight);
     const std::vector<double> centers =
@@ -270,73 +363,138 @@ void TimeChart::drawLineLabel(QPainter& painter, const report::Line& line, doubl
     drawOnBackdrop(painter, {left, centerY}, name);
 }
 
-QString TimeChart::toolTipAt(const QPointF& position) const
+QString TimeChart::readingAt(double x) const
 {
-    const report::Line* nearestLine = nullptr;
-    report::Point nearest;
-    double least = HUGE_VAL;
-    for (const report::Line& line : m_figure.lines) {
-        for (const report::Point& point : line.points) {
-            const double distance = QLineF(m_axes.at(point.x, point.y) * pixelsPerPoint(), position).length();
-            if (distance < least) {
-                nearestLine = &line;
-                nearest = point;
-                least = distance;
-            }
-        }
+    QString rows;
+    for (const auto& [line, point] : readingsAt(m_figure, m_axes.x, x)) {
+        rows += QStringLiteral("<tr style='color:%1'><td>%2&nbsp;&nbsp;</td><td align='right'>%3</td></tr>")
+                    .arg(curveColor(line->colorRole).name(), engineText(line->name).toHtmlEscaped(),
+                         valueWithUnit(m_figure.y, point->y, 3));
     }
-    if (nearestLine == nullptr || !plotRect().contains(position)) {
+    if (rows.isEmpty()) {
         return {};
     }
-    const std::string number = axisValueText(m_figure.y, nearest.y, 3, kWindowText).toStdString();
-    const QString value = tr("%1 at %2 s").arg(kWindowText({m_figure.y.withUnit, {number}}), numberText(nearest.x));
-    return Qt::convertFromPlainText((engineText(nearestLine->name) + u'\n' + value).trimmed());
+    // A narrow range needs more digits to tell its positions apart.
+    const int digits = 3 + int(std::log10(m_axes.x.high / (m_axes.x.high - m_axes.x.low)));
+    return QStringLiteral("<table style='white-space:pre'><tr><td>%1</td></tr>%2</table>")
+        .arg(valueWithUnit(m_figure.x, x, digits), rows);
 }
 
-void TimeChart::showToolTipAt(const QPoint& position)
+/// A tooltip holds the reading, because a small chart has no room for ten rows.
+void TimeChart::showReading()
 {
-    QToolTip::showText(viewport()->mapToGlobal(position), toolTipAt(position), this);
+    if (!m_crosshair) {
+        return QToolTip::hideText();
+    }
+    const QPointF anchor(m_axes.x.position(*m_crosshair) * pixelsPerPoint() + scaled(12.0), plotRect().center().y());
+    QToolTip::showText(viewport()->mapToGlobal(anchor.toPoint()), readingAt(*m_crosshair), this);
 }
 
-/// When the pointer comes to rest, the scene would replace the value under it with its own, empty tooltip.
+/// Returns the value of the horizontal axis at \p position, or nullopt beside the plot.
+std::optional<double> TimeChart::valueUnder(const QPointF& position) const
+{
+    const double share = (position.x() - plotRect().left()) / plotRect().width();
+    if (share < 0.0 || share > 1.0) {
+        return std::nullopt;
+    }
+    return valueAtShare(m_axes.x, share);
+}
+
+void TimeChart::changeZoom(const ChartZoom& zoom)
+{
+    if (zoom != m_zoom) {
+        setZoom(zoom);
+        Q_EMIT zoomChanged(zoom);
+    }
+}
+
+void TimeChart::moveCrosshair(std::optional<double> x)
+{
+    if (x != m_crosshair) {
+        setCrosshair(x);
+        Q_EMIT crosshairMoved(x);
+        showReading();
+    }
+}
+
+void TimeChart::stepCrosshair(double direction)
+{
+    constexpr double kKeyStepsPerAxis = 40.0;
+    const double share = m_crosshair ? m_axes.x.share(*m_crosshair) : 1.0;
+    moveCrosshair(valueAtShare(m_axes.x, std::clamp(share + direction / kKeyStepsPerAxis, 0.0, 1.0)));
+}
+
 bool TimeChart::viewportEvent(QEvent* event)
 {
-    if (event->type() != QEvent::ToolTip) {
-        return QChartView::viewportEvent(event);
+    if (event->type() == QEvent::ToolTip) {  // The scene would replace the reading with its own, empty tooltip.
+        showReading();
+        return true;
     }
-    showToolTipAt(static_cast<QHelpEvent*>(event)->pos());
-    return true;
+    if (event->type() == QEvent::Leave) {
+        moveCrosshair(std::nullopt);
+    }
+    return QChartView::viewportEvent(event);
 }
 
 void TimeChart::mousePressEvent(QMouseEvent* event)
 {
-    mouseMoveEvent(event);
+    if (event->button() == Qt::LeftButton) {
+        m_dragX = event->position().x();
+    }
 }
 
 void TimeChart::mouseMoveEvent(QMouseEvent* event)
 {
-    if (event->buttons().testFlag(Qt::LeftButton)) {
-        const QRectF plot = plotRect();
-        Q_EMIT timePicked(m_axes.x.high * std::clamp((event->position().x() - plot.left()) / plot.width(), 0.0, 1.0));
+    if (m_dragX && m_zoom) {
+        const double x = event->position().x();
+        changeZoom(panned(m_wholeAxis, m_zoom, (*std::exchange(m_dragX, x) - x) / plotRect().width()));
     } else {
-        showToolTipAt(event->pos());
+        moveCrosshair(valueUnder(event->position()));
     }
 }
 
 void TimeChart::mouseReleaseEvent(QMouseEvent*)
 {
-    Q_EMIT timePicked(std::nullopt);
+    m_dragX.reset();
+}
+
+void TimeChart::mouseDoubleClickEvent(QMouseEvent*)
+{
+    moveCrosshair(std::nullopt);
+    Q_EMIT activated();
+}
+
+void TimeChart::wheelEvent(QWheelEvent* event)
+{
+    constexpr double kFactorPerNotch = 1.3;
+    const double notches = event->angleDelta().y() / double(QWheelEvent::DefaultDeltasPerStep);
+    const double pivot = valueUnder(event->position()).value_or(valueAtShare(m_axes.x, 0.5));
+    changeZoom(magnified(m_wholeAxis, m_zoom, std::pow(kFactorPerNotch, notches), pivot));
 }
 
 void TimeChart::keyPressEvent(QKeyEvent* event)
 {
-    constexpr double kKeyStepsPerAxis = 40.0;
-    if (event->key() == Qt::Key_Left || event->key() == Qt::Key_Right) {
-        const double direction = event->key() == Qt::Key_Left ? -1.0 : 1.0;
-        const double stepS = m_axes.x.high / kKeyStepsPerAxis * direction;
-        Q_EMIT timePicked(std::clamp(m_cursorS.value_or(m_axes.x.high) + stepS, 0.0, m_axes.x.high));
-    } else if (event->key() == Qt::Key_Escape && m_cursorS) {
-        Q_EMIT timePicked(std::nullopt);
+    constexpr double kFactorPerKey = 2.0;
+    constexpr double kWidthsPerKey = 0.25;
+    const int key = event->key();
+    const double pivot = m_crosshair.value_or(valueAtShare(m_axes.x, 0.5));
+    const double direction = key == Qt::Key_Left ? -1.0 : 1.0;
+    const bool isArrow = key == Qt::Key_Left || key == Qt::Key_Right;
+    if (isArrow && event->modifiers().testFlag(Qt::ShiftModifier)) {
+        moveCrosshair(std::nullopt);
+        changeZoom(panned(m_wholeAxis, m_zoom, direction * kWidthsPerKey));
+    } else if (isArrow) {
+        stepCrosshair(direction);
+    } else if (key == Qt::Key_Plus || key == Qt::Key_Equal) {
+        changeZoom(magnified(m_wholeAxis, m_zoom, kFactorPerKey, pivot));
+    } else if (key == Qt::Key_Minus) {
+        changeZoom(magnified(m_wholeAxis, m_zoom, 1.0 / kFactorPerKey, pivot));
+    } else if (key == Qt::Key_0) {
+        changeZoom(std::nullopt);
+    } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        Q_EMIT activated();
+    } else if (key == Qt::Key_Escape && m_crosshair) {
+        moveCrosshair(std::nullopt);
     } else {
         event->ignore();
     }
@@ -345,7 +503,7 @@ void TimeChart::keyPressEvent(QKeyEvent* event)
 void TimeChart::focusOutEvent(QFocusEvent* event)
 {
     QChartView::focusOutEvent(event);
-    Q_EMIT timePicked(std::nullopt);
+    moveCrosshair(std::nullopt);
 }
 
 }  // namespace gossip::ui

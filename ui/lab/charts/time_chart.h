@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/lab/charts/chart_zoom.h"
 #include "ui/report/axes.h"
 
 #include <QChartView>
@@ -9,6 +10,7 @@
 #include <vector>
 
 class QLineSeries;
+class QPushButton;
 class QValueAxis;
 
 namespace gossip::ui {
@@ -16,9 +18,13 @@ namespace gossip::ui {
 /// Returns the color of \p role in the current theme.
 QColor curveColor(report::ColorRole role);
 
-/// A live chart of values over time. Qt Charts draws the lines, which must have no gaps, in front of the axes that all
-/// charts share. The names of the lines follow their ends, and move apart if they collide. If the plot is too low for
-/// all names, those of the last lines are left out.
+/// A live chart of values over the course of runs. Qt Charts draws the lines, which must have no gaps, in front of the
+/// axes that all charts share. The names of the lines follow their ends, and move apart if they collide. If the plot is
+/// too low for all names, those of the last lines are left out. Consecutive lines with the same name are the pieces of
+/// one curve.
+///
+/// The wheel or + and − zoom, and dragging or Shift with the arrow keys pans. The pointer or the arrow keys move a
+/// crosshair, beside which a tooltip reads all named curves.
 class TimeChart : public QChartView {
     Q_OBJECT
 public:
@@ -30,16 +36,22 @@ public:
     void setFigure(report::LineFigure figure, const QString& emptyText = {});
     /// Puts the names beside the plot instead of at the ends of their lines, where they could cover longer lines.
     void setLabelsBeside(bool isBeside) { m_hasLabelsBeside = isBeside; }
-    void hideFaultLabels() { m_labelsFaults = false; }  ///< For a chart below another that has them.
+    /// Takes effect with the next figure. A chart below another needs no labels of its own for the same faults.
+    void setLabeling(int labelWidth, bool labelsFaults);
     [[nodiscard]] const report::LineFigure& figure() const { return m_figure; }
-    /// Draws a vertical line at \p timeS, or removes it.
-    void setCursorTime(std::optional<double> timeS);
-    /// Returns the name, the value and the time of the point nearest to \p position. It is empty outside the plot.
-    [[nodiscard]] QString toolTipAt(const QPointF& position) const;
+    [[nodiscard]] const Axes& axes() const { return m_axes; }  ///< Their ranges are those in view.
+    void setZoom(const ChartZoom& zoom);
+    /// Puts the crosshair at \p x on the horizontal axis, or removes it.
+    void setCrosshair(std::optional<double> x);
+    /// Returns the measured value of each named curve that is nearest to \p x, as rich text. It is empty if no curve
+    /// reaches there.
+    [[nodiscard]] QString readingAt(double x) const;
 
 Q_SIGNALS:
-    /// The user has pointed at a time by dragging or with the arrow keys, or has let go of it.
-    void timePicked(std::optional<double> timeS);
+    // These report what the user has done. The setters do not emit them.
+    void crosshairMoved(std::optional<double> x);
+    void zoomChanged(const gossip::ui::ChartZoom& zoom);
+    void activated();  ///< By a double click or Return.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -49,13 +61,21 @@ protected:
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
     void placeAxes();
     void updateSeries();
-    void showToolTipAt(const QPoint& position);
+    void showFigure();
+    void changeZoom(const ChartZoom& zoom);
+    void moveCrosshair(std::optional<double> x);
+    void stepCrosshair(double direction);
+    void showReading();
+    void drawCrosshair(QPainter& painter) const;
+    [[nodiscard]] std::optional<double> valueUnder(const QPointF& position) const;
     [[nodiscard]] FaultLabels faultLabels() const;
     [[nodiscard]] QList<QPointF> seriesPoints(const report::Line& line) const;
     [[nodiscard]] bool hasLabels() const { return m_labelWidth > 0; }
@@ -72,9 +92,14 @@ private:
     bool m_labelsFaults = true;
     double m_magnification;
     report::LineFigure m_figure;
+    report::LineFigure m_inView;  ///< The part of m_figure that m_zoom leaves.
+    AxisMap m_wholeAxis;          ///< The horizontal axis without the zoom.
+    ChartZoom m_zoom;
+    std::optional<double> m_dragX;  ///< In pixels: where the pointer was last seen, while it drags.
     QString m_emptyText;
     Axes m_axes;  ///< Its positions are in points, as in reports. pixelsPerPoint() converts them.
-    std::optional<double> m_cursorS;
+    std::optional<double> m_crosshair;
+    QPushButton* m_reset;
     QValueAxis* m_timeAxis;
     QValueAxis* m_valueAxis;
     std::vector<QLineSeries*> m_series;

@@ -92,7 +92,7 @@ void Timeline::setRuns(std::vector<LabRunPtr> runs)
 bool Timeline::canWait(const LabRunPtr& run)
 {
     const bool hasBarrier = findProtocol(run->scenario.protocol.id)->barrier && run->scenario.workers.count > 1;
-    return run->engine && run->scenario.clock != Clock::distributed && (hasBarrier || run->shareWaited() > 0.0);
+    return run->engine && run->scenario.clock != Clock::distributed && (hasBarrier || run->shareWaited > 0.0);
 }
 
 /// The title gives the idle time of the blocks that are drawn. That of the whole run would contradict them after a

@@ -366,6 +366,7 @@ void DemoPage::showScene()
     m_headline->setText(texts.headline);
     m_explanation->setText(texts.explanation);
     m_result->refresh();
+    m_chart->setZoom(std::nullopt);
     m_chart->setLabelsBeside(scene == DemoScene::race);
     if (scene == DemoScene::race) {
         showMeasuredRaces();

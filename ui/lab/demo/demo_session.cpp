@@ -29,7 +29,7 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
     }
     connect(&lab(DemoRun::broken), &LabSession::updated, this, &DemoSession::pauseBrokenRunUnlessShown);
     for (LabSession* session : sessions) {
-        session->control().setRunsTemporary(true);
+        session->setRunsTemporary(true);
         connect(&session->control(), &RunSession::failed, this, &DemoSession::failed);
     }
     // The first scene shows the factories' images before any run, so their preview is loaded now.

@@ -139,7 +139,7 @@ void RaceCard::showRun(const LabRunPtr& run)
         const QString elapsed = tr("%1 s").arg(fixedText(run->latest().status.timeS, 1));
         m_time->setText(number(elapsed, tr("and not yet at %1").arg(target)));
     }
-    m_idleTime->setText(number(percentText(run->shareWaited(), 0), tr("of the time waiting")));
+    m_idleTime->setText(number(percentText(run->shareWaited, 0), tr("of the time waiting")));
 
     // The race is about the time. Only after a partition, when the target is out of reach, does the accuracy matter.
     const std::optional<QPointF> score = run->curves().score.newest();

@@ -121,7 +121,7 @@ InspectDialog::InspectDialog(std::shared_ptr<const LabRun> run, QWidget* parent)
       m_grid(new QGridLayout),
       m_progress(new QProgressBar)
 {
-    setWindowTitle(RunTexts::name(*m_run));
+    setWindowTitle(RunTexts::numbered(*m_run, m_run->name.isEmpty() ? RunTexts::shortName(*m_run) : m_run->name));
     auto* sheet = new QFrame;
     setRole(sheet, "sheet");
     sheet->setLayout(m_grid);

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_exporter.h"
 
-#include "engine/compare/long_table.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
-#include "engine/run/folder/run_tables.h"
+#include "engine/report/export/runs_export.h"
 #include "engine/run/metrics/learning_check.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
-#include "ui/common/runs_folder.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
-#include "ui/lab/session/run_texts.h"
+#include "ui/lab/session/run_comparison.h"
 #include "ui/report/report_file.h"
 
 #include <QDir>
@@ -20,6 +18,7 @@
 #include <QTemporaryDir>
 #include <QWidget>
 
+#include <algorithm>
 #include <filesystem>
 
 namespace gossip::ui {
@@ -29,37 +28,27 @@ namespace {
 using ExportResult = Result<std::vector<LocalizedText>>;  // The value holds the warnings.
 using ExportTask = std::function<ExportResult()>;
 
-QString exportPathWithoutExtension(const LabRun& run)
+QString exportPathWithoutExtension(const std::vector<LabRunPtr>& runs)
 {
     QString name;
-    for (const QChar character : QString::fromStdString(run.scenario.name)) {
+    for (const QChar character : QString::fromStdString(runs.back()->scenario.name)) {
         name += character.isLetterOrNumber() ? character : QChar(u'-');
     }
-    return QDir::home().filePath(QStringLiteral("%1-run-%2").arg(name).arg(run.number));
-}
-
-/// Writes the curves and the events of all \p runs as two CSV files.
-Result<void> writeRaceTables(const std::vector<LabeledRun>& runs, const std::string& curvesPath,
-                             const std::string& eventsPath)
-{
-    const auto write = [&runs](const std::string& path, const auto& table) {
-        return writeLongTable(path, {"run", "variant", "protocol"}, table.columnNames(), table.fileName, runs);
-    };
-    GOSSIP_TRY(write(curvesPath, metricsTable()));
-    GOSSIP_TRY(write(eventsPath, eventsTable()));
-    return {};
+    const auto [first, last] = std::ranges::minmax(runs, {}, &LabRun::number);
+    if (first == last) {
+        return QDir::home().filePath(QStringLiteral("%1-run-%2").arg(name).arg(first->number));
+    }
+    return QDir::home().filePath(QStringLiteral("%1-runs-%2-%3").arg(name).arg(first->number).arg(last->number));
 }
 
 /// Writes a workbook, or a CSV file of the curves with one of the events beside it.
-ExportResult exportRaceTables(const std::vector<LabeledRun>& runs, const std::string& path)
+ExportResult exportTables(const std::vector<ExportedRun>& runs, ExportedCurves curves, const std::string& path)
 {
-    for (const LabeledRun& run : runs) {
-        GOSSIP_TRY(checkKeepsSources(path, run.folder));
-    }
     if (lowercaseExtension(path) == "csv") {
-        const std::string eventsPath = std::filesystem::path(path).replace_extension("events.csv").string();
-        GOSSIP_TRY(writeRaceTables(runs, path, eventsPath));
-        return std::vector<LocalizedText>();
+        return exportRuns(runs, curves, path, std::filesystem::path(path).replace_extension("events.csv").string());
+    }
+    if (runs.size() == 1) {  // The workbook of a single run has all its tables, and charts.
+        return exportFolder(runs.front().folder, path);
     }
     // A workbook is made from a folder, and gets one sheet per table.
     const QTemporaryDir tables;
@@ -68,41 +57,44 @@ ExportResult exportRaceTables(const std::vector<LabeledRun>& runs, const std::st
                      {path, tables.errorString().toStdString()});
     }
     const std::string folder = tables.path().toStdString();
-    GOSSIP_TRY(writeRaceTables(runs, folder + "/curves.csv", folder + "/events.csv"));
-    return exportFolder(folder, path);
+    GOSSIP_TRY_ASSIGN(auto notes, exportRuns(runs, curves, folder + "/curves.csv", folder + "/events.csv"));
+    GOSSIP_TRY_ASSIGN(const auto workbookNotes, exportFolder(folder, path));
+    notes.insert(notes.end(), workbookNotes.begin(), workbookNotes.end());
+    return notes;
 }
 
-/// Like the export of the tables of one run, with the rows of both runs of a race.
-ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const std::string& path)
+ExportTask makeTablesTask(const std::vector<LabRunPtr>& runs, ExportedCurves curves, const std::string& path)
 {
-    std::vector<LabeledRun> runs;
-    for (const LabRun* run : {&first, &second}) {
-        CsvBuilder labels;
-        labels.field(run->number).field(RunTexts::shortName(*run).toStdString()).field(run->scenario.protocol.id);
-        runs.push_back({run->folder.toStdString(), labels.text()});
+    const RunComparison comparison(runs);
+    std::vector<ExportedRun> exported;
+    for (const LabRunPtr& run : runs) {
+        exported.push_back({.folder = run->folder.toStdString(),
+                            .number = run->number,
+                            .name = comparison.label(*run).toStdString(),
+                            .scenario = run->scenario,
+                            .settings = run->settings()});
     }
-    return [runs, path] { return exportRaceTables(runs, path); };
+    std::ranges::sort(exported, {}, &ExportedRun::number);
+    return [exported, curves, path] { return exportTables(exported, curves, path); };
 }
 
-ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, ModelChoice choice, const std::string& path)
+ExportTask makeExportTask(RunExporter::Kind kind, const std::vector<LabRunPtr>& runs, ModelChoice choice,
+                          const std::string& path)
 {
+    const LabRun& run = *runs.front();
     const std::string folder = run.folder.toStdString();
     if (choice.worker == ModelChoice::kBeforeLoss) {
         return [folder, path, choice] { return exportFolder(folder, path, choice); };
     }
-    if (kind == RunExporter::Kind::model) {
+    switch (kind) {
+    case RunExporter::Kind::model:
         return [model = RunModel(run), path] { return model.save(path); };
-    }
-    const LabRunPtr rival = run.opponent.lock();
-    const bool isTable = lowercaseExtension(path) == "csv" || lowercaseExtension(path) == "xlsx";
-    if (rival && isTable) {
-        if (run.number < rival->number) {
-            return makeRaceTablesTask(run, *rival, path);
-        }
-        return makeRaceTablesTask(*rival, run, path);
-    }
-    if (kind == RunExporter::Kind::csv) {
-        return [folder, path] { return exportFolder(folder, path); };
+    case RunExporter::Kind::csv:
+        return makeTablesTask(runs, ExportedCurves::runs, path);
+    case RunExporter::Kind::workersCsv:
+        return makeTablesTask(runs, ExportedCurves::workers, path);
+    case RunExporter::Kind::report:
+        break;
     }
     return [folder, path, language = Language::current().toStdString()]() -> ExportResult {
         GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(folder));
@@ -115,9 +107,9 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, ModelChoice
 
 RunExporter::RunExporter(QWidget* window) : QObject(window), m_window(window) {}
 
-// The pointer is taken by value because the Lab may forget the run while the file dialog is open.
-void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
+void RunExporter::exportAs(Kind kind, const std::vector<LabRunPtr>& runs)
 {
+    const LabRunPtr& run = runs.front();
     if (kind == Kind::model && !RunModel(*run).exists()) {
         Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
         return;
@@ -126,19 +118,14 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
     if (!choice) {
         return;
     }
-    const QString path = askForPath(kind, *run);
+    const QString path = askForPath(kind, exportPathWithoutExtension(runs));
     if (path.isEmpty()) {
         return;
     }
     // The task holds the engines, because a temporary folder is deleted with its engine.
-    std::vector<std::shared_ptr<Run>> engines = {run->engine};
-    // An exported run no longer counts as unsaved, so its folder is not cleaned up; see kMaxUnsavedRuns.
-    keepRunFolder(run->folder);
-    if (const LabRunPtr rival = run->opponent.lock()) {
-        keepRunFolder(rival->folder);
-        engines.push_back(rival->engine);
-    }
-    const ExportTask task = makeExportTask(kind, *run, *choice, path.toStdString());
+    std::vector<std::shared_ptr<Run>> engines;
+    std::ranges::transform(runs, std::back_inserter(engines), &LabRun::engine);
+    const ExportTask task = makeExportTask(kind, runs, *choice, path.toStdString());
     m_job.start([this, path, task, engines]() -> BackgroundJob::Completion {
         return [this, path, written = task()] { reportOutcome(path, written); };
     });
@@ -178,18 +165,19 @@ std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
     return std::nullopt;
 }
 
-QString RunExporter::askForPath(Kind kind, const LabRun& run) const
+QString RunExporter::askForPath(Kind kind, const QString& suggestion) const
 {
     const auto ask = [&](const QString& title, const char* extension, const QStringList& filters) {
-        return askWhereToSave(m_window, title, exportPathWithoutExtension(run) + QLatin1String(extension),
+        return askWhereToSave(m_window, title, suggestion + QLatin1String(extension),
                               filters.join(QLatin1String(";;")));
     };
     if (kind == Kind::model) {
         return ask(tr("Export the model"), ".onnx",
                    {tr("ONNX model (*.onnx)"), QStringLiteral("safetensors (*.safetensors)")});
     }
-    if (kind == Kind::csv) {
-        return ask(tr("Export the metrics"), ".csv", {tr("CSV table (*.csv)"), tr("Excel workbook (*.xlsx)")});
+    if (kind == Kind::csv || kind == Kind::workersCsv) {
+        const char* ending = kind == Kind::csv ? ".csv" : "-workers.csv";
+        return ask(tr("Export the metrics"), ending, {tr("CSV table (*.csv)"), tr("Excel workbook (*.xlsx)")});
     }
     return ask(tr("Export the report"), ".pdf",
                {tr("PDF report (*.pdf)"), tr("Charts as PNG (*.png)"), tr("Charts as SVG (*.svg)")});

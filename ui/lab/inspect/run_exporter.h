@@ -17,19 +17,21 @@ namespace gossip::ui {
 
 class LabRun;
 
-/// Saves the model, the metrics or the report of a run, which may be in progress, to a file that the user chooses.
+/// Saves the model or the report of a run, or the curves of several, to a file that the user chooses. The runs may be
+/// in progress.
 ///
 /// Threading: GUI thread only. The files are written in the background, in turn, even if the exporter is destroyed.
 class RunExporter : public QObject {
     Q_OBJECT
 public:
-    enum class Kind { model, csv, report };
+    enum class Kind { model, csv, workersCsv, report };
 
     /// \param window  Owns the exporter and its file dialogs.
     explicit RunExporter(QWidget* window);
 
     /// Asks for a file, whose extension selects the format, and writes it. Emits nothing if the user cancels.
-    void exportAs(Kind kind, std::shared_ptr<const LabRun> run);
+    /// \param runs  At least one. A model or a report is that of the first.
+    void exportAs(Kind kind, const std::vector<std::shared_ptr<const LabRun>>& runs);
 
 Q_SIGNALS:
     /// \param warnings  What the user should know about the file, for example that the model is partial.
@@ -38,7 +40,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] std::optional<ModelChoice> askForModel(const LabRun& run) const;
-    [[nodiscard]] QString askForPath(Kind kind, const LabRun& run) const;
+    [[nodiscard]] QString askForPath(Kind kind, const QString& suggestion) const;
     void reportOutcome(const QString& path, const Result<std::vector<LocalizedText>>& written);
 
     QWidget* m_window;

@@ -104,6 +104,9 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
 void MapPanel::refresh(std::optional<double> momentS)
 {
     m_map->refresh(momentS);
+    if (!isEditingLinks()) {
+        m_map->setMarkedReplica(m_lab.pickedWorker());
+    }
     m_allWorkers->setVisible(m_map->enlargedWorker().has_value());
     m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
     m_gap->setVisible(m_map->gap().has_value());
@@ -159,7 +162,7 @@ QString MapPanel::caption(std::optional<double> momentS) const
     if (m_map->hasCards()) {
         return tr("Each worker’s own model, on the same test images.");
     }
-    return tr("Dots are messages. Click a worker for its numbers.");
+    return tr("Dots are messages. Click a worker for its curves.");
 }
 
 QString MapPanel::playgroundCaption() const
@@ -168,7 +171,7 @@ QString MapPanel::playgroundCaption() const
     if (!m_map->problem().isEmpty()) {
         return m_map->problem();
     }
-    if (run && !run->engine) {
+    if (run && run->latest().scored && !run->latest().scored->workers.front().decisionMap && !run->engine) {
         return tr("A saved run has no images of its models. Replay draws them again.");
     }
     if (m_map->enlargedWorker()) {
@@ -178,8 +181,7 @@ QString MapPanel::playgroundCaption() const
         return tr("The fault buttons act on this worker. Click it for its numbers.");
     }
     if (run) {
-        return tr("%1: colors are each model’s answers. Drag across a chart to look back.")
-            .arg(RunTexts::shortName(*run));
+        return tr("%1: colors are each model’s answers. Point at a chart to look back.").arg(RunTexts::shortName(*run));
     }
     return tr("Each card shows a worker’s points. After Start, the colors are its answers everywhere.");
 }
@@ -189,8 +191,12 @@ void MapPanel::activate(int replica)
     const bool isCard =
         m_map->shape() == MapLayout::Shape::boundaryCard && replica < effectiveWorkerCount(m_lab.shownScenario());
     if (isEditingLinks()) {
-        pickLinkEnd(replica);
-    } else if (isCard && !m_map->enlargedWorker()) {
+        return pickLinkEnd(replica);
+    }
+    if (replica < effectiveWorkerCount(m_lab.shownScenario())) {  // The server has no curves of its own.
+        m_lab.pickWorker(replica);
+    }
+    if (isCard && !m_map->enlargedWorker()) {
         m_map->setEnlargedWorker(replica);
     } else {
         showReplicaMenu(replica);

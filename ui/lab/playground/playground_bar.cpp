@@ -24,14 +24,9 @@ PlaygroundBar::PlaygroundBar(LabSession& lab, QWidget* parent) : QWidget(parent)
                                        {int(PointsShape::rings), tr("Rings")},
                                        {int(PointsShape::clusters), tr("Clusters")},
                                        {int(PointsShape::drawn), tr("Draw…")}});
-    row->addSpacing(10);
-    m_partitions = addChips(tr("Each sees"), {{int(PartitionKind::regions), tr("Region")},
-                                              {int(PartitionKind::labels), tr("Class")},
-                                              {int(PartitionKind::iid), tr("Mix")}});
     row->addStretch();
 
     connect(m_shapes, &QButtonGroup::idClicked, this, [this](int id) { chooseShape(PointsShape(id)); });
-    connect(m_partitions, &QButtonGroup::idClicked, this, [this](int id) { choosePartition(PartitionKind(id)); });
     connect(&lab, &LabSession::settingsChanged, this, &PlaygroundBar::refresh);
     connect(&lab, &LabSession::runsChanged, this, &PlaygroundBar::refresh);  // A lesson begins or ends.
     refresh();
@@ -61,12 +56,6 @@ void PlaygroundBar::refresh()
     for (QAbstractButton* chip : m_shapes->buttons()) {
         chip->setChecked(m_shapes->id(chip) == int(dataset.points.shape));
     }
-    const QString whyNot = m_lab.settings().whyNoEffect("dataset.partition.kind");
-    for (QAbstractButton* chip : m_partitions->buttons()) {
-        chip->setChecked(m_partitions->id(chip) == int(dataset.partition.kind));
-        chip->setEnabled(whyNot.isEmpty());
-        chip->setToolTip(whyNot);
-    }
     const bool isPlayground = m_lab.settings().scenario().workload == Workload::training && dataset.isPoints();
     const bool mayChoose = !m_lab.lesson().isActive() && m_lab.pcs().place() != LabPlace::following;
     setVisible(isPlayground && mayChoose);
@@ -79,15 +68,6 @@ void PlaygroundBar::chooseShape(PointsShape shape)
     } else {
         apply({"dataset.points.shape=" + nameOf(shape)});
     }
-}
-
-void PlaygroundBar::choosePartition(PartitionKind kind)
-{
-    Settings settings{"dataset.partition.kind=" + nameOf(kind)};
-    if (kind == PartitionKind::labels) {
-        settings.emplace_back("dataset.partition.labels_per_worker=1");
-    }
-    apply(settings);
 }
 
 void PlaygroundBar::openDrawingDialog()

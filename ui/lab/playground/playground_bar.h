@@ -11,7 +11,7 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// The playground's two choices: the points, and which of them each worker sees. A choice during a run starts it anew.
+/// Chooses the playground's points. A choice during a run starts it anew.
 class PlaygroundBar : public QWidget {
     Q_OBJECT
 public:
@@ -24,13 +24,11 @@ private:
     QButtonGroup* addChips(const QString& title, const std::vector<std::pair<int, QString>>& chips);
     void refresh();
     void chooseShape(PointsShape shape);
-    void choosePartition(PartitionKind kind);
     void openDrawingDialog();
     void apply(const Settings& settings);
 
     LabSession& m_lab;
-    QButtonGroup* m_shapes;      ///< The id of each button is its PointsShape.
-    QButtonGroup* m_partitions;  ///< The id of each button is its PartitionKind.
+    QButtonGroup* m_shapes;  ///< The id of each button is its PointsShape.
 };
 
 }  // namespace gossip::ui

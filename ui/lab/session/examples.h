@@ -18,7 +18,7 @@ std::vector<ScenarioDocument> labExamples();
 
 bool isLabExample(const Scenario& scenario);
 
-/// Returns the protocol that an example races against, or an empty string for any other scenario.
+/// Returns the protocol that an example races against, or an empty string if it has none or is no example.
 std::string exampleRival(const ScenarioDocument& document);
 
 }  // namespace gossip::ui

@@ -2,8 +2,11 @@
 #include "ui/lab/session/lab_run.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/run_result.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/metrics/traffic.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/fields.h"
 
 #include <algorithm>
 #include <cmath>
@@ -16,7 +19,7 @@ namespace {
 constexpr std::size_t kMaxEvents = 5000;
 constexpr std::size_t kMaxActivitiesPerWorker = 200;
 constexpr double kPaceCheckS = 2.0;
-constexpr std::size_t kMaxValueCurves = 32;
+constexpr int kMaxWorkerCurves = 64;
 constexpr std::size_t kMinMoments = 20;
 constexpr std::size_t kMaxMoments = 2000;
 constexpr std::size_t kMaxRememberedWorkerRows = 100'000;  // A moment holds a few hundred bytes per worker.
@@ -48,12 +51,33 @@ bool isStalledByFault(const Record& record, const SeriesBuffer& losses)
 
 }  // namespace
 
+std::string dataKeyOf(const Scenario& scenario)
+{
+    if (scenario.workload != Workload::training) {
+        return fieldValue(scenario, "workload");
+    }
+    // A run's folder keeps only the settings that have an effect, so the others must not count here either.
+    std::string key;
+    for (const FieldInfo& field : editableFields(scenario)) {
+        const bool isAppliedByRun = field.path.starts_with("dataset.partition") || field.path == "dataset.label_noise";
+        if (field.path.starts_with("dataset.") && !isAppliedByRun && hasEffect(scenario, field.path)) {
+            key += fieldValue(scenario, field.path) + ',';
+        }
+    }
+    return key + fieldValue(scenario, scenario.dataset.isPoints() ? "dataset.points.drawn" : "dataset.import.classes");
+}
+
 void LabRun::add(const RunUpdate& update)
 {
     if (!hasStarted()) {
         m_outages = OutageTracker(scenario);
         m_faultHistory = FaultHistory(scenario);
         m_target = TargetAccuracyMonitor(scenario);
+        const int workerCount = effectiveWorkerCount(scenario);
+        const int curveCount = std::min(workerCount, kMaxWorkerCurves);
+        for (int i = 0; i < curveCount; ++i) {
+            m_curves.workers.try_emplace(i * workerCount / curveCount);
+        }
     }
     m_newMessages = update.delta.messages;
     addActivities(update.delta.activities);
@@ -74,6 +98,17 @@ void LabRun::add(const RunUpdate& update)
     }
 }
 
+void LabRun::watch(int worker)
+{
+    if (summary || worker >= effectiveWorkerCount(scenario)) {
+        return;
+    }
+    m_curves.workers.try_emplace(worker);
+    if (engine) {
+        engine->keepEvaluating(worker);
+    }
+}
+
 void LabRun::addActivities(const std::vector<Activity>& added)
 {
     for (const Activity& activity : added) {
@@ -90,6 +125,9 @@ void LabRun::addEvents(const std::vector<Event>& added)
     for (const Event& event : added) {
         m_outages.update(event);
         m_faultHistory.add(event);
+        if (event.fault) {
+            m_settings.clear();
+        }
         if (event.subject == leader && event.kind == EventKind::nodeSilent) {
             m_latest.isOwnView = true;
             m_hasMissedLeader = true;
@@ -110,6 +148,9 @@ void LabRun::addRecord(const Record& record)
         m_target.add(record);
     }
     m_latest.measured = std::make_shared<const Record>(record);
+    if (engine) {  // The tables of a run folder lack the waiting times.
+        shareWaited = waitedShare(record);
+    }
     if (record.metrics.testAccuracy) {
         addScores(record);
         m_latest.scored = m_latest.measured;
@@ -133,6 +174,8 @@ void LabRun::addMeasurements(const Record& record)
         m_curves.trueMean = row.valueMean;
     }
     m_curves.messages.append(row.timeS, double(row.messagesSent));
+    m_curves.traffic.append(row.timeS, double(row.bytesSent));
+    m_curves.epochs.append(row.timeS, row.epochs);
     if (row.trainLoss) {
         m_curves.trainLoss.append(row.timeS, *row.trainLoss);
     } else if (isStalledByFault(record, m_curves.trainLoss)) {
@@ -144,18 +187,30 @@ void LabRun::addMeasurements(const Record& record)
     if (!stepName.empty()) {
         addLessonTimeSeries(record);
     }
-    if (scenario.workload != Workload::training) {
-        addValues(record);
-    }
+    addWorkerMeasurements(record);
 }
 
-void LabRun::addValues(const Record& record)
+void LabRun::addWorkerMeasurements(const Record& record)
 {
-    const std::size_t count = std::min(kMaxValueCurves, record.workers.size());
-    m_curves.values.resize(count);
-    for (std::size_t i = 0; i < count; ++i) {
-        const WorkerRow& worker = record.workers[i * record.workers.size() / count];
-        m_curves.values[i].append(record.metrics.timeS, worker.alive ? worker.value.value_or(NAN) : NAN);
+    for (const WorkerRow& worker : record.workers) {
+        const auto found = m_curves.workers.find(worker.worker);
+        if (found == m_curves.workers.end()) {
+            continue;
+        }
+        const auto append = [&](SeriesBuffer& curve, std::optional<double> value) {
+            if (!worker.alive) {
+                curve.append(record.metrics.timeS, NAN);
+            } else if (value) {
+                curve.append(record.metrics.timeS, *value);
+            }
+        };
+        WorkerCurves& curves = found->second;
+        append(curves.trainLoss, worker.trainLoss);
+        // A distance of 0 has no place on a logarithmic axis.
+        append(curves.distance, worker.distanceToMean == 0.0 ? NAN : worker.distanceToMean);
+        if (scenario.workload != Workload::training) {
+            append(curves.value, worker.value.value_or(NAN));
+        }
     }
 }
 
@@ -184,6 +239,9 @@ void LabRun::addScores(const Record& record)
     for (const WorkerRow& worker : record.workers) {
         // An empty optional compares below every value, so workers without a score are ignored.
         highest = std::max(highest, scoreOf(worker, metric));
+        if (const auto curves = m_curves.workers.find(worker.worker); curves != m_curves.workers.end()) {
+            appendPercent(curves->second.score, row.timeS, worker.alive ? scoreOf(worker, metric) : NAN);
+        }
     }
     appendPercent(m_curves.score, row.timeS, scoreOf(row, metric));
     appendPercent(m_curves.lowestScore, row.timeS, lowestLocalScore(row, metric));
@@ -209,6 +267,47 @@ void LabRun::rememberMoment()
         std::erase_if(m_moments, [&index](const LabMoment&) { return index++ % 2 == 1; });
         m_momentIntervalS = m_latest.status.timeS / double(m_moments.size());
     }
+}
+
+const RunSettings& LabRun::settings() const
+{
+    if (m_settings.empty()) {
+        m_settings = settingsInEffect(repeatedScenario());
+        if (rule) {  // Two versions of the user's rule are two protocols.
+            m_settings["protocol.id"] = "\"rule " + std::to_string(rule->number) + '"';
+        }
+    }
+    return m_settings;
+}
+
+const std::string& LabRun::dataKey() const
+{
+    if (m_dataKey.empty()) {
+        m_dataKey = dataKeyOf(scenario);
+    }
+    return m_dataKey;
+}
+
+std::vector<LocalizedText> LabRun::notes() const
+{
+    if (summary && !m_notes) {
+        m_notes = report::runNotes(scenario, *summary, dataset);
+    }
+    return m_notes.value_or(std::vector<LocalizedText>());
+}
+
+MetricsRow LabRun::totals() const
+{
+    MetricsRow row;
+    if (m_latest.measured) {
+        row = m_latest.measured->metrics;
+    } else if (summary) {
+        row = summary->final.metrics;
+    }
+    if (summary) {
+        row.bytesSent += summary->dataUpload.bytes;
+    }
+    return row;
 }
 
 std::vector<FaultInstance> LabRun::faults() const
@@ -276,7 +375,7 @@ std::optional<double> LabRun::quality() const
 {
     const auto& record = scenario.workload == Workload::training ? m_latest.scored : m_latest.measured;
     if (!record) {
-        return std::nullopt;
+        return summary ? summary->score : std::nullopt;
     }
     return qualityAt(*record, scenario, m_curves.trueMean);
 }
@@ -291,14 +390,6 @@ bool LabRun::hasFallenBehind() const
 {
     constexpr double kToleratedShareOfTime = 0.05;
     return m_lostToCpuS > kToleratedShareOfTime * m_latest.status.timeS;
-}
-
-std::optional<double> LabRun::shareWaited() const
-{
-    if (!engine || !m_latest.measured) {
-        return std::nullopt;  // The tables of a run folder lack the waiting times.
-    }
-    return waitedShare(*m_latest.measured);
 }
 
 }  // namespace gossip::ui

@@ -8,6 +8,7 @@
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/metrics/ranking.h"
 #include "engine/run/run.h"
+#include "engine/scenario/run_settings.h"
 #include "ui/lab/session/rule_session.h"
 #include "ui/lab/session/series_buffer.h"
 
@@ -31,6 +32,17 @@ struct LabMoment {
     bool isOwnView = false;                  ///< True while the leader is gone, and the records cover only this PC.
 };
 
+/// The curves of one worker. They have gaps while it is down.
+struct WorkerCurves {
+    SeriesBuffer score;  ///< Of its own model, from 0 to 100. It has points only where the worker was tested.
+    SeriesBuffer trainLoss;
+    SeriesBuffer distance;  ///< From the mean of all workers' parameters.
+    SeriesBuffer value;     ///< For workloads without data.
+};
+
+/// Returns a text that is equal for two scenarios if they work on the same data, so that their scores can be compared.
+std::string dataKeyOf(const Scenario& scenario);
+
 /// The curves of a run. Scores are in the run's primary metric, from 0 to 100.
 struct LabCurves {
     SeriesBuffer score;  ///< The mean over the local models.
@@ -39,40 +51,62 @@ struct LabCurves {
     SeriesBuffer averagedScore;
     SeriesBuffer trainLoss;
     SeriesBuffer testLoss;
-    SeriesBuffer messages;    ///< Sent by all workers so far.
+    SeriesBuffer messages;  ///< Sent by all workers so far.
+    SeriesBuffer traffic;   ///< The bytes that all workers have sent so far.
+    SeriesBuffer epochs;
     SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
     /// In a lesson: lessonTimeSeriesAt() and lessonFormulas() in percent, by metric.
     std::map<std::string, SeriesBuffer> measured;
     std::map<std::string, SeriesBuffer> predicted;
-    /// For workloads without data: the values of at most 32 evenly spaced workers, and the mean of all at the start.
-    std::vector<SeriesBuffer> values;
-    std::optional<double> trueMean;
+    /// By worker. Of very many workers, it holds an even sample and those of LabRun::watch().
+    std::map<int, WorkerCurves> workers;
+    std::optional<double> trueMean;  ///< For workloads without data: the mean of all values at the start.
 };
 
 /// One run of the Lab and everything that the window has learned about it. It is in progress, has ended, or was read
 /// from a run folder.
 ///
-/// Threading: GUI thread only. A background task may use copies of `engine`, `dataset`, `scenario` and `folder`.
+/// Threading: not thread-safe, and so used by the GUI thread only once it is in a RunHistory. A background task may use
+/// copies of `engine`, `dataset`, `scenario` and `folder`.
 class LabRun {
 public:
-    int number = 0;             ///< Counts from 1 within one experiment. In a lesson, it is the number of the step.
+    int number = 0;             ///< Counts from 1. In a lesson, it is the number of the step.
     ScenarioDocument document;  ///< What the user set up. Both runs of a race on one PC have the same.
     Scenario scenario;          ///< As the run started.
     QString folder;
-    DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.
-    std::shared_ptr<Run> engine;     ///< Holds the models, also after the end. Null for a run read from a folder.
+    bool ownsFolder = false;  ///< True if the Lab has created the folder, which then goes when the run is removed.
+    /// The engine holds the models, also after the end. Both are null for a run that was read from a folder, and for
+    /// an old one whose memory has been freed.
+    std::shared_ptr<Run> engine;
+    DatasetPtr dataset;
     std::optional<Summary> summary;  ///< Set when the run has ended.
     LessonText stepName;             ///< Empty outside a lesson.
-    std::vector<std::string> changedKeys;  ///< The settings that the user changed from the experiment's.
-    std::optional<RuleVersion> rule;       ///< Set if the protocol is the user's rule.
-    std::string leader;                    ///< The other PC that leads the run, if any.
+    QString name;                    ///< Empty unless the user has renamed the run.
+    bool isChecked = true;           ///< Whether the run is drawn and exported.
+    bool awaitsCurves = false;       ///< True while only the scenario and the summary have been read from the folder.
+    std::uint64_t diskBytes = 0;     ///< The size of the folder, once the run has ended.
+    /// The mean share of the time that the workers have waited. It is unknown for some runs that were read from
+    /// folders.
+    std::optional<double> shareWaited;
+    std::optional<RuleVersion> rule;  ///< Set if the protocol is the user's rule.
+    std::string leader;               ///< The other PC that leads the run, if any.
     bool isReplay = false;
     report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
     std::vector<LocalizedText> raceNotes;  ///< See gossip::raceNotes().
 
     void add(const RunUpdate& update);  ///< Must be given every update of the run, in order.
+    /// Records the curves of \p worker from now on, and has its model tested if the run is in progress.
+    void watch(int worker);
 
+    /// Returns the settings in effect, with what the user has done during the run so far.
+    [[nodiscard]] const RunSettings& settings() const;
+    /// Returns report::runNotes(), or nothing before the run has ended.
+    [[nodiscard]] std::vector<LocalizedText> notes() const;
+    [[nodiscard]] const std::string& dataKey() const;  ///< See dataKeyOf().
+    /// Returns the latest measurements, also while the run awaitsCurves. The traffic includes the upload for
+    /// centralized training.
+    [[nodiscard]] MetricsRow totals() const;
     [[nodiscard]] bool hasStarted() const { return m_latest.status.faults != nullptr; }  ///< True after one update.
     [[nodiscard]] const LabMoment& latest() const { return m_latest; }
     /// Returns the last remembered moment at or before \p timeS, or else the first. Long runs are thinned evenly.
@@ -101,7 +135,6 @@ public:
     [[nodiscard]] bool hasMissedLeader() const { return m_hasMissedLeader; }
     /// Returns the longest time for which every worker was waiting or down.
     [[nodiscard]] double longestStandstillS() const { return m_longestStandstillS; }
-    [[nodiscard]] std::optional<double> shareWaited() const;
     [[nodiscard]] bool lacksCpu() const;  ///< True while live workers are far slower than their step time.
     /// Returns true if a busy processor has cost the workers so many steps that a race is no longer fair.
     [[nodiscard]] bool hasFallenBehind() const;
@@ -111,7 +144,7 @@ private:
     void addEvents(const std::vector<Event>& added);
     void addRecord(const Record& record);
     void addMeasurements(const Record& record);
-    void addValues(const Record& record);
+    void addWorkerMeasurements(const Record& record);
     void addLessonTimeSeries(const Record& record);
     void addScores(const Record& record);
     void rememberMoment();
@@ -135,6 +168,10 @@ private:
     OutageTracker m_outages;
     FaultHistory m_faultHistory;
     std::optional<MetricsRow> m_firstMetrics;
+    // These are empty until they are first asked for.
+    mutable RunSettings m_settings;
+    mutable std::string m_dataKey;
+    mutable std::optional<std::vector<LocalizedText>> m_notes;
 };
 
 using LabRunPtr = std::shared_ptr<const LabRun>;

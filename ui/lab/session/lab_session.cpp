@@ -2,10 +2,10 @@
 #include "ui/lab/session/lab_session.h"
 
 #include "engine/compare/race.h"
+#include "engine/learning/data/partition.h"
 #include "engine/remote/node/node.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 
@@ -44,14 +44,15 @@ void LabSession::connectSettings()
         // Without a selection, the map shows the new settings. A run that is still under way stays in view.
         if (!m_recorder.isRecording()) {
             m_history.deselect();
-            forgetRunsOnOtherData();
         }
+        m_dataKeyOfSettings = dataKeyOf(m_settings.scenario());
         m_preview.load(m_settings.scenario());
         Q_EMIT settingsChanged();
         Q_EMIT runsChanged();
     });
     connect(&m_settings, &LabSettings::adjusted, this, [this] {
         m_hasNewSettings = true;
+        m_dataKeyOfSettings = dataKeyOf(m_settings.scenario());
         Q_EMIT settingsChanged();
     });
     connect(&m_settings, &LabSettings::liveKeyChanged, this, [this](const Fault& command) {
@@ -68,6 +69,7 @@ void LabSession::connectPcs()
 {
     connect(&m_pcs, &LabPcs::aboutToMove, this, &LabSession::leavePlace);
     connect(&m_pcs, &LabPcs::moved, this, [this] {
+        chooseList();
         Q_EMIT settingsChanged();
         Q_EMIT runsChanged();
     });
@@ -82,6 +84,8 @@ void LabSession::connectHistory()
         m_hasNewSettings = false;
         Q_EMIT runsChanged();
     });
+    connect(&m_history, &RunHistory::changed, this, &LabSession::runsChanged);
+    connect(this, &LabSession::runsChanged, this, &LabSession::requestShownCurves);
     connect(&m_recorder, &RunRecorder::lateRunEnded, this, &LabSession::runsChanged);
     connect(&m_recorder, &RunRecorder::lateRunFailed, &m_control, &RunSession::failed);
 }
@@ -89,6 +93,18 @@ void LabSession::connectHistory()
 // --- Experiments ---
 
 void LabSession::load(const ScenarioDocument& experiment)
+{
+    restore({.experiment = experiment, .document = experiment, .rival = exampleRival(experiment)});
+}
+
+void LabSession::restore(const LabSettings::State& state)
+{
+    leaveExperiment();
+    m_history.forgetTemporaryIf([](const LabRun&) { return true; });
+    m_settings.setState(state);
+}
+
+void LabSession::leaveExperiment()
 {
     m_nextAction = {};
     m_secondTurn.reset();
@@ -98,38 +114,72 @@ void LabSession::load(const ScenarioDocument& experiment)
     m_recorder.detach();
     m_recorder.setOrigin({});
     m_pendingMixes.clear();
-    m_history.clear();
+    m_pickedWorker.reset();
     m_lesson.leave();
     m_pcs.stopFollowing();
-    m_settings.setState({.experiment = experiment, .document = experiment, .rival = exampleRival(experiment)});
+    chooseList();
+}
+
+void LabSession::setRunsTemporary(bool isOn)
+{
+    m_areRunsTemporary = isOn;
+    m_control.setRunsTemporary(isOn);
+    chooseList();
+    Q_EMIT runsChanged();
+}
+
+/// The folder of a run that another PC leads covers only this PC's workers, so such a run is not kept in the list.
+void LabSession::chooseList()
+{
+    m_history.setTemporary(m_areRunsTemporary || m_pcs.isFollowing());
 }
 
 void LabSession::loadLessonStep(int step, const std::vector<LessonStep>& steps)
 {
     const ScenarioDocument& document = steps[std::size_t(step - 1)].document;
-    restore({.settings = {.experiment = document, .document = document}, .runs = m_history.endedRuns()});
+    leaveExperiment();
+    m_history.forgetTemporaryIf([](const LabRun& run) { return !run.summary; });
+    m_settings.setState({.experiment = document, .document = document});
     m_lesson.enterStep(step, steps);
     Q_EMIT runsChanged();
 }
 
 void LabSession::openFolder(const QString& folder)
 {
-    keepRunFolder(folder);
     m_pcs.returnToThisPc();
     whenIdle([this, folder] { m_control.open(folder); });
 }
 
-void LabSession::restore(const Snapshot& snapshot)
+QString LabSession::restoreSettingsOf(const LabRunPtr& run)
 {
-    load(snapshot.settings.experiment);
-    m_history.setRuns(snapshot.runs);
-    m_settings.setState(snapshot.settings);
+    if (m_control.isInProgress()) {
+        return tr("Stop the run to restore the settings of another.");
+    }
+    if (run->scenario.clock == Clock::distributed) {
+        return tr("The workers of this run were real PCs, so its settings cannot be restored.");
+    }
+    const Result<ScenarioDocument> document = run->document.withValuesOf(run->repeatedScenario());
+    if (!document) {
+        return engineText(document.error());
+    }
+    LabSettings::State state{.experiment = *document, .document = *document};
+    for (const ScenarioDocument& example : labExamples()) {
+        if (example.scenario().name == run->scenario.name) {
+            state.experiment = example;
+        }
+    }
+    if (const LabRunPtr opponent = run->opponent.lock()) {
+        state.rival = opponent->scenario.protocol.id;
+    }
+    restore(state);
+    m_history.select(run);
+    return {};
 }
 
 void LabSession::restoreSettings()
 {
     if (const std::optional<LabSettings::State> saved = LabSettings::savedState()) {
-        restore({.settings = *saved});
+        restore(*saved);
     } else {
         load(labExamples().front());
     }
@@ -166,57 +216,55 @@ void LabSession::start()
     }
 }
 
-/// Scores on different data cannot be compared. The steps of a lesson are meant to be, so they stay.
-void LabSession::forgetRunsOnOtherData()
-{
-    const Scenario& next = m_settings.scenario();
-    const auto isOnOtherData = [&next](const LabRun& run) {
-        const Scenario& earlier = run.document.scenario();
-        const bool hasSameData = earlier.workload == next.workload && loadsSameData(earlier.dataset, next.dataset);
-        return !hasSameData && run.stepName.empty();
-    };
-    if (m_history.selected() && isOnOtherData(*m_history.selected())) {
-        m_history.deselect();
-    }
-    m_history.forgetIf(isOnOtherData);
-}
-
 void LabSession::launchFromSettings()
 {
-    forgetRunsOnOtherData();  // The data may have been changed during the last run.
-    m_recorder.setOrigin({.changedKeys = m_settings.changedKeys()});
+    m_recorder.setOrigin({});
     const ScenarioDocument& document = m_settings.document();
     const std::string rival = m_settings.rivalProtocol();
     m_secondTurn.reset();
     if (m_pcs.place() == LabPlace::leading) {
         if (!rival.empty()) {
-            m_secondTurn = SecondTurn{document, m_settings.changedKeys(), rival, m_pcs.status().connectedNames()};
+            m_secondTurn = SecondTurn{document, rival, m_pcs.status().connectedNames()};
         }
         m_control.startOnPcs(document, m_pcs.node());
     } else if (const std::optional<int> rivalStep = m_lesson.rivalStepNumber()) {
         launchRace(document, document.scenario(), m_lesson.step(*rivalStep).scenario());
-    } else if (!rival.empty()) {
-        m_control.startRace(document, std::bind_front(raceScenarios, document, rival));
-    } else {
+    } else if (rival.empty()) {
         m_control.start(document);
+    } else if (racesInTurn(document.scenario())) {
+        m_secondTurn = SecondTurn{document, rival};
+        m_control.start(document);
+    } else {
+        m_control.startRace(document, std::bind_front(raceScenarios, document, rival));
     }
 }
 
 /// The rival meets the faults and the slider changes of the \p first run at the same times.
 void LabSession::launchSecondTurn(const SecondTurn& turn, const LabRun& first)
 {
-    if (m_pcs.status().connectedNames() != turn.pcs) {
+    const bool isOnPcs = !turn.pcs.empty();
+    if (isOnPcs && m_pcs.status().connectedNames() != turn.pcs) {
         Q_EMIT m_control.failed(tr("%1 was not started, because a race needs the same PCs for both runs.")
                                     .arg(protocolText(turn.protocol)));
         return;
     }
-    const Result<ScenarioDocument> rival = turn.document.with({"protocol.id=" + turn.protocol});
+    const std::vector<Fault> faults = first.repeatedScenario().faults;
+    Result<ScenarioDocument> rival = turn.document.with({"protocol.id=" + turn.protocol});
+    if (rival && !isOnPcs) {
+        Scenario withFaults = rival->scenario();
+        withFaults.faults = faults;
+        rival = rival->withFaults(withoutUnusedFaults(withFaults).faults);
+    }
     if (!rival) {
         Q_EMIT m_control.failed(engineText(rival.error()));
         return;
     }
-    m_recorder.setOrigin({.changedKeys = turn.changedKeys, .racesLastRun = true});
-    m_control.startOnPcs(*rival, m_pcs.node(), first.repeatedScenario().faults);
+    m_recorder.setOrigin({.isReplay = first.isReplay, .racesLastRun = true});
+    if (isOnPcs) {
+        m_control.startOnPcs(*rival, m_pcs.node(), faults);
+    } else {
+        m_control.start(*rival);
+    }
 }
 
 /// Starts a race whose scenarios are known without the data.
@@ -238,7 +286,7 @@ void LabSession::follow(const JoinedRun& joined)
 {
     // The leader's earlier runs stay for comparison as long as it keeps to one experiment, which the name identifies.
     const std::string& experimentName = joined.run->scenario().name;
-    m_history.forgetIf([&experimentName](const LabRun& run) { return run.scenario.name != experimentName; });
+    m_history.forgetTemporaryIf([&experimentName](const LabRun& run) { return run.scenario.name != experimentName; });
     const std::vector<ClusterNodeStatus>& nodes = m_pcs.status().nodes;
     m_recorder.setOrigin({.leader = nodes.empty() ? std::string() : nodes.front().name});
     m_control.follow(joined, m_pcs.node());
@@ -252,7 +300,6 @@ void LabSession::leavePlace(bool changesExperiment)
     m_control.setSingleStepping(false);
     if (changesExperiment) {
         m_recorder.detach();
-        m_history.clear();
         m_history.deselect();
     }
 }
@@ -313,8 +360,11 @@ void LabSession::replay()
         Q_EMIT m_control.failed(engineText(document.error()));
         return;
     }
-    m_recorder.setOrigin({.changedKeys = first.changedKeys, .isReplay = true});
-    if (shown.size() == 2) {
+    m_recorder.setOrigin({.isReplay = true});
+    m_secondTurn.reset();
+    if (shown.size() == 2 && racesInTurn(first.scenario)) {
+        m_secondTurn = SecondTurn{*document, shown.back()->scenario.protocol.id};
+    } else if (shown.size() == 2) {
         launchRace(*document, first.repeatedScenario(), shown.back()->repeatedScenario());
         return;
     }
@@ -328,20 +378,22 @@ void LabSession::onStarted()
     const bool isFromFolder = m_control.mainRun().engine == nullptr;
     // An opened run begins another experiment, whose document is known only now that the folder has been read.
     if (isFromFolder) {
-        m_history.clear();
         m_lesson.leave();
         m_recorder.setOrigin({});
         m_settings.adoptExperiment(m_control.source().document());
     }
     m_recorder.begin(m_control.source());
+    if (m_pickedWorker) {
+        m_recorder.watch(*m_pickedWorker);
+    }
 }
 
 void LabSession::onUpdated(const RunUpdate& update)
 {
+    m_recorder.addLatestUpdates(m_control.source());
     if (!m_recorder.isRecording()) {
         return;
     }
-    m_recorder.addLatestUpdates(m_control.source());
     m_pendingMixes.insert(m_pendingMixes.end(), update.delta.mixes.begin(), update.delta.mixes.end());
     Q_EMIT updated(update);
 }
@@ -349,10 +401,12 @@ void LabSession::onUpdated(const RunUpdate& update)
 void LabSession::onEnded()
 {
     m_pendingMixes.clear();
-    if (!m_recorder.isRecording()) {
+    const bool isOfThisExperiment = m_recorder.isRecording();
+    const LabRunPtr run = m_recorder.end(m_control.source(), m_pcs.isFollowing());
+    if (!isOfThisExperiment) {
+        Q_EMIT runsChanged();
         return;
     }
-    const LabRunPtr run = m_recorder.end(m_control.source(), m_pcs.isFollowing());
     const std::optional<SecondTurn> turn = std::exchange(m_secondTurn, std::nullopt);
     if (turn && run->summary->outcome == RunState::finished && !m_nextAction) {
         m_nextAction = [this, turn, run] { launchSecondTurn(*turn, *run); };
@@ -379,7 +433,59 @@ const Scenario& LabSession::shownScenario() const
 DatasetPtr LabSession::shownDataset() const
 {
     const LabRunPtr& selected = m_history.selected();
-    return selected ? selected->dataset : m_preview.dataset();
+    if (selected && selected->dataset) {
+        return selected->dataset;
+    }
+    const bool isPreviewed = !selected || selected->dataKey() == m_dataKeyOfSettings;
+    return isPreviewed ? m_preview.dataset() : nullptr;
+}
+
+std::vector<LabRunPtr> LabSession::comparableRuns() const
+{
+    if (m_lesson.isActive()) {
+        return m_history.runs();
+    }
+    const LabRunPtr& selected = m_history.selected();
+    return m_history.runsOn(selected ? selected->dataKey() : m_dataKeyOfSettings);
+}
+
+std::vector<LabRunPtr> LabSession::drawnRuns() const
+{
+    std::vector<LabRunPtr> drawn = comparableRuns();
+    std::erase_if(drawn, [](const LabRunPtr& run) { return !run->isChecked; });
+    return drawn;
+}
+
+void LabSession::requestShownCurves()
+{
+    for (const std::vector<LabRunPtr>& runs : {m_history.shownRuns(), drawnRuns()}) {
+        for (const LabRunPtr& run : runs) {
+            m_history.requestCurves(run);
+        }
+    }
+}
+
+QString LabSession::whyCannotTrain(const Scenario& scenario) const
+{
+    if (!m_preview.dataset() || dataKeyOf(scenario) != m_dataKeyOfSettings) {
+        return {};
+    }
+    const Result<ClassMatrix> counts = classCounts(scenario, *m_preview.dataset());
+    return counts ? QString() : engineText(counts.error());
+}
+
+std::optional<int> LabSession::pickedWorker() const
+{
+    return m_pickedWorker < effectiveWorkerCount(shownScenario()) ? m_pickedWorker : std::nullopt;
+}
+
+void LabSession::pickWorker(std::optional<int> worker)
+{
+    m_pickedWorker = worker;
+    if (worker) {
+        m_recorder.watch(*worker);
+    }
+    Q_EMIT pickedWorkerChanged();
 }
 
 bool LabSession::isLoadingPreview() const
@@ -403,7 +509,8 @@ LabSession::Setup LabSession::shownSetup() const
     if (shown.empty() || m_hasNewSettings || selected->scenario.clock == Clock::distributed) {
         return {.document = m_settings.document(), .rival = m_settings.rivalProtocol(), .run = nullptr};
     }
-    const bool isFromFolder = selected->engine == nullptr;  // A folder does not know the rival of its run.
+    // A folder does not know the rival of its run.
+    const bool isFromFolder = selected->engine == nullptr && shown.size() == 1;
     std::string rival = isFromFolder ? m_settings.rivalProtocol() : shown.back()->scenario.protocol.id;
     // If the last shown run has the protocol of the document, as outside a race, there is no rival.
     if (rival == selected->document.scenario().protocol.id) {

@@ -47,23 +47,24 @@ public:
 
     // --- Experiments ---
 
-    /// Begins another experiment. The active run is stopped and saved, and the earlier runs are forgotten. An example
+    /// Begins another experiment. The active run is stopped and saved, and temporary runs are forgotten. An example
     /// gets its rival.
     void load(const ScenarioDocument& experiment);
-    /// Like load(), but the runs that have ended stay. Until the next load(), each new run gets the number \p step,
-    /// which counts from 1, and replaces the earlier run of that step.
+    /// Like load(), but the temporary runs that have ended stay. Until the next load(), each new run gets the number \p
+    /// step, which counts from 1, and replaces the earlier run of that step.
     void loadLessonStep(int step, const std::vector<LessonStep>& steps);
-    /// Like load(), and then shows the run in \p folder. Errors are reported by RunSession::failed().
+    /// Like load(), and then adds the run in \p folder to the list. Errors are reported by RunSession::failed().
     void openFolder(const QString& folder);
-    /// An experiment that is set aside, for example during a lesson.
-    struct Snapshot {
-        LabSettings::State settings;
-        std::vector<LabRunPtr> runs = {};  ///< Only those that have ended.
-    };
-    [[nodiscard]] Snapshot snapshot() const { return {m_settings.state(), m_history.endedRuns()}; }
-    void restore(const Snapshot& snapshot);  ///< Like load().
+    /// Like load(), for settings that were set aside.
+    void restore(const LabSettings::State& state);
     /// Loads what LabSettings::save() last wrote, or else the default example.
     void restoreSettings();
+    /// Makes the settings of \p run, with its faults and its rival, those of the next run.
+    /// \return A translated error, or an empty string on success.
+    QString restoreSettingsOf(const LabRunPtr& run);
+    /// While this is on, as in the demo and in lessons, the user's list of runs is set aside. New runs are not added to
+    /// it, and their folders are deleted with them.
+    void setRunsTemporary(bool isOn);
 
     // --- Running ---
 
@@ -90,7 +91,17 @@ public:
     [[nodiscard]] const Scenario& shownScenario() const;
     [[nodiscard]] DatasetPtr shownDataset() const;
     [[nodiscard]] bool isLoadingPreview() const;  ///< True while shownDataset() is on its way.
-    /// Returns the protocol that runs next in a race on real PCs, or an empty string.
+    /// Returns the runs that can be compared with the selected one, or else with the next, because their data are the
+    /// same. In a lesson, those are all of its steps.
+    [[nodiscard]] std::vector<LabRunPtr> comparableRuns() const;
+    [[nodiscard]] std::vector<LabRunPtr> drawnRuns() const;  ///< Those of comparableRuns() that are checked.
+    /// Returns why \p scenario cannot train on its data, or an empty string if it can or the data are not loaded yet.
+    [[nodiscard]] QString whyCannotTrain(const Scenario& scenario) const;
+    /// Returns the worker whose own curves are drawn, if the shown scenario has it.
+    [[nodiscard]] std::optional<int> pickedWorker() const;
+    /// Has the curves of \p worker drawn, and its model tested from now on.
+    void pickWorker(std::optional<int> worker);
+    /// Returns the protocol that runs next in a race whose runs take turns, or an empty string.
     [[nodiscard]] std::string waitingRival() const { return m_secondTurn ? m_secondTurn->protocol : std::string(); }
     /// Returns the exchange at which the run has paused, or null.
     [[nodiscard]] const Mix* shownMix() const;
@@ -110,15 +121,16 @@ Q_SIGNALS:
     void runsChanged();
     /// The newest run has received \p update. Emitted at most 30 times a second.
     void updated(const gossip::RunUpdate& update);
+    void pickedWorkerChanged();
     void runEnded(const gossip::ui::LabRunPtr& run);  ///< Only for the newest run of this experiment.
 
 private:
-    /// The rival of a race on real PCs. The two runs take turns there, because they would compete for the links.
+    /// The rival of a race whose runs take turns. On real PCs they would otherwise compete for the links, and at full
+    /// speed for the processor.
     struct SecondTurn {
         ScenarioDocument document;  ///< The settings as they were when the first run began.
-        std::vector<std::string> changedKeys;
         std::string protocol;
-        std::vector<std::string> pcs;
+        std::vector<std::string> pcs = {};  ///< Empty for a race on this PC.
     };
 
     void connectControl();
@@ -126,7 +138,9 @@ private:
     void connectPcs();
     void connectHistory();
     void whenIdle(std::function<void()> action);
-    void forgetRunsOnOtherData();
+    void leaveExperiment();
+    void chooseList();
+    void requestShownCurves();
     void launchFromSettings();
     void launchSecondTurn(const SecondTurn& turn, const LabRun& first);
     void launchRace(const ScenarioDocument& document, const Scenario& first, const Scenario& second);
@@ -144,6 +158,9 @@ private:
     RunHistory m_history;
     DatasetPreview m_preview;
     RunRecorder m_recorder{m_history, m_lesson, m_rules};
+    bool m_areRunsTemporary = false;
+    std::string m_dataKeyOfSettings;  ///< See dataKeyOf().
+    std::optional<int> m_pickedWorker;
     std::deque<Mix> m_pendingMixes;  ///< The exchanges of one instant, which nextExchange() shows one by one.
     /// True if the settings have changed since a run was last selected, so that shownSetup() prefers them to that run.
     /// Every change sets it, except one that the run in progress takes over. Each new run is selected, which clears it.

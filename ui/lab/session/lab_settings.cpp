@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_settings.h"
 
+#include "engine/core/spec/enum_names.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
+#include "ui/lab/session/lab_data.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_pcs.h"
 #include "ui/lab/session/run_texts.h"
@@ -22,6 +24,8 @@ constexpr auto kWorkerCountKey = "workers.count";
 constexpr auto kExperimentKey = "lab/experiment";
 constexpr auto kLabSettingsKey = "lab/settings";
 constexpr auto kRivalKey = "lab/rival";
+constexpr auto kUnresizedKey = "lab/unresized";
+constexpr auto kStepTimeKey = "lab/step time";
 
 std::string storedText(const char* key)
 {
@@ -34,48 +38,132 @@ std::string settingOf(const Scenario& scenario, const std::string& key)
     return key + "=" + fieldValue(scenario, key);
 }
 
-/// Returns the document to apply another number of workers to. Reducing the workers can drop a site or a fault, which
-/// raising them again would not bring back. So unless the user has edited the keys that depend on the number, they are
-/// first set back to the experiment's values.
-ScenarioDocument beforeResizing(const ScenarioDocument& document, const ScenarioDocument& experiment)
+}  // namespace
+
+/// Returns the document to apply another number of workers to. Reducing the workers can drop a straggler or a fault,
+/// which raising them again would not bring back. So unless the user has edited the keys that depend on the number,
+/// they are first set back to the values from before any resizing.
+ScenarioDocument LabSettings::unresized() const
 {
-    const Scenario& current = document.scenario();
-    const Result<ScenarioDocument> resized = experiment.with({settingOf(current, kWorkerCountKey)});
+    const ScenarioDocument& original = m_state.unresized ? *m_state.unresized : experiment();
+    const Result<ScenarioDocument> resized = original.with({settingOf(scenario(), kWorkerCountKey)});
     if (!resized) {
-        return document;
+        return document();
     }
     Settings originalValues;
     for (const char* key : {kWorkerCountKey, "workers.names", "workers.groups", "workers.speed", "faults",
                             "dataset.partition.classes", "dataset.label_noise", "workload_options.start"}) {
-        const bool isEditedByUser = fieldValue(resized->scenario(), key) != fieldValue(current, key);
+        const bool isEditedByUser = fieldValue(resized->scenario(), key) != fieldValue(scenario(), key);
         if (isEditedByUser) {
-            return document;
+            return document();
         }
-        if (fieldValue(experiment.scenario(), key) != fieldValue(current, key)) {
-            originalValues.push_back(settingOf(experiment.scenario(), key));
+        if (fieldValue(original.scenario(), key) != fieldValue(scenario(), key)) {
+            originalValues.push_back(settingOf(original.scenario(), key));
         }
     }
-    const Result<ScenarioDocument> restored = document.with(originalValues);
-    return restored ? *restored : document;
+    const Result<ScenarioDocument> restored = document().with(originalValues);
+    return restored ? *restored : document();
 }
 
-}  // namespace
-
-std::vector<std::string> LabSettings::changedKeys() const
+/// Returns the state whose document is \p base with \p count workers.
+Result<LabSettings::State> LabSettings::resizedFrom(const Result<ScenarioDocument>& base, int count) const
 {
-    const Scenario& edited = scenario();
-    // The baseline has the same protocol, clock and number of workers, so what follows from those is no difference.
-    const Result<ScenarioDocument> baseline = m_experiment.with(
-        {settingOf(edited, "protocol.id"), settingOf(edited, "clock"), settingOf(edited, kWorkerCountKey)});
-    if (!baseline) {
-        return differingKeys(edited, m_experiment.scenario());
+    GOSSIP_TRY(base);
+    State next = m_state;
+    next.unresized = *base;
+    GOSSIP_TRY_ASSIGN(next.document, base->with({std::string(kWorkerCountKey) + "=" + std::to_string(count)}));
+    return next;
+}
+
+std::vector<ScenarioDocument> LabSettings::dataChoices() const
+{
+    std::vector<ScenarioDocument> choices = dataRecipes();
+    const auto own = std::ranges::find(choices, dataIdOf(experiment().scenario()),
+                                       [](const ScenarioDocument& each) { return dataIdOf(each.scenario()); });
+    if (own == choices.end()) {
+        choices.push_back(experiment());
+    } else {
+        *own = experiment();
     }
-    std::vector<std::string> keys = differingKeys(edited, baseline->scenario());
-    const bool isResized = edited.workers.count != m_experiment.scenario().workers.count;
-    if (isResized && hasEffect(edited, kWorkerCountKey)) {
-        keys.insert(keys.begin(), kWorkerCountKey);
+    return choices;
+}
+
+Result<LabSettings::State> LabSettings::withData(const std::string& id) const
+{
+    if (id == dataIdOf(scenario())) {
+        return m_state;
     }
-    return keys;
+    for (const ScenarioDocument& recipe : dataChoices()) {
+        if (dataIdOf(recipe.scenario()) == id) {
+            return resizedFrom(withExperimentOf(recipe, unresized().scenario()), scenario().workers.count);
+        }
+    }
+    return error(QT_TRANSLATE_NOOP("engine", "The data %1 are not on this PC."), {id});
+}
+
+Result<LabSettings::State> LabSettings::withSplit(PartitionKind kind) const
+{
+    const ScenarioDocument base = unresized();
+    Settings settings = {"dataset.partition.kind=" + nameOf(kind)};
+    if (kind == PartitionKind::groups || kind == PartitionKind::sites) {
+        GOSSIP_TRY_ASSIGN(settings, siteSettings(base.scenario()));
+    } else if (kind == PartitionKind::labels && scenario().dataset.isPoints()) {
+        settings.emplace_back("dataset.partition.labels_per_worker=1");  // The points have only two classes.
+    }
+    return resizedFrom(base.with(settings), scenario().workers.count);
+}
+
+/// Returns the settings that split the data of \p base by site.
+Result<Settings> LabSettings::siteSettings(const Scenario& base) const
+{
+    // The folder of a run with another split does not keep the classes of the sites, but the recipe has them.
+    std::vector<Scenario> sources = {base, experiment().scenario()};
+    for (const ScenarioDocument& recipe : dataRecipes()) {
+        sources.push_back(recipe.scenario());
+    }
+    for (const Scenario& source : sources) {
+        if (dataIdOf(source) != dataIdOf(base) || base.workers.groups.empty()) {
+            continue;
+        }
+        if (source.dataset.partition.kind == PartitionKind::sites) {
+            return Settings{"dataset.partition.kind=sites"};
+        }
+        if (!source.dataset.partition.classes.empty()) {
+            return Settings{"dataset.partition.kind=groups", settingOf(source, "dataset.partition.classes")};
+        }
+    }
+    return error(QT_TRANSLATE_NOOP("engine", "These data have no sites."));
+}
+
+Result<LabSettings::State> LabSettings::withPace(RunPace pace) const
+{
+    if (pace == paceOf(scenario())) {
+        return m_state;
+    }
+    State next = m_state;
+    if (scenario().workers.stepMs > 0.0) {
+        next.stepMs = scenario().workers.stepMs;
+    } else if (next.stepMs <= 0.0) {
+        next.stepMs = ScenarioDocument().with({"clock=simulated"})->scenario().workers.stepMs;
+    }
+    Scenario wanted;
+    wanted.clock = pace == RunPace::simulated ? Clock::simulated : Clock::live;
+    wanted.workers.stepMs = pace == RunPace::fullSpeed ? 0.0 : next.stepMs;
+    GOSSIP_TRY_ASSIGN(next.document,
+                      document().with({settingOf(wanted, "clock"), settingOf(wanted, "workers.step_ms")}));
+    return next;
+}
+
+Result<LabSettings::State> LabSettings::withWorkers(int count) const
+{
+    return resizedFrom(unresized(), count);
+}
+
+Result<LabSettings::State> LabSettings::withProtocol(const std::string& id) const
+{
+    State next = m_state;
+    GOSSIP_TRY_ASSIGN(next.document, document().with({"protocol.id=" + id}));
+    return next;
 }
 
 QString LabSettings::whyNoEffect(const std::string& path) const
@@ -93,19 +181,19 @@ bool LabSettings::canRivalUse(const std::string& path) const
     if (rivalProtocol().empty() || path.starts_with("protocol.")) {
         return false;
     }
-    const Result<ScenarioDocument> rival = m_document.with({"protocol.id=" + m_chosenRival});
+    const Result<ScenarioDocument> rival = m_state.document.with({"protocol.id=" + m_state.rival});
     return rival && hasEffect(rival->scenario(), path);
 }
 
 void LabSettings::setDocument(const ScenarioDocument& document)
 {
-    m_document = document;
+    m_state.document = document;
     Q_EMIT replaced();
 }
 
 void LabSettings::adjustDocument(const ScenarioDocument& document)
 {
-    m_document = document;
+    m_state.document = document;
     Q_EMIT adjusted();
 }
 
@@ -114,12 +202,23 @@ QString LabSettings::setField(const std::string& path, const std::string& json)
     if (const QString reason = whyNoEffect(path); !reason.isEmpty()) {
         return reason;
     }
-    const ScenarioDocument base = path == kWorkerCountKey ? beforeResizing(m_document, m_experiment) : m_document;
+    if (path == "dataset.id") {  // Wherever data are chosen, they bring their recipe.
+        const Result<State> next = withData(QString::fromStdString(json).remove(u'"').toStdString());
+        if (!next) {
+            return engineText(next.error());
+        }
+        setState(*next);
+        return {};
+    }
+    const ScenarioDocument base = path == kWorkerCountKey ? unresized() : m_state.document;
     const Result<ScenarioDocument> edited = withField(base, path, json);
     if (!edited) {
         return engineText(edited.error());
     }
-    m_document = *edited;
+    m_state.document = *edited;
+    if (path == kWorkerCountKey) {
+        m_state.unresized = base;
+    }
     if (const std::optional<Fault> command = settingCommand(scenario(), path)) {
         Q_EMIT liveKeyChanged(*command);
     } else {
@@ -132,12 +231,15 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
 {
     const Scenario before = scenario();
     const bool isResized = network.workers != before.workers.count;
-    const ScenarioDocument base = isResized ? beforeResizing(m_document, m_experiment) : m_document;
+    const ScenarioDocument base = isResized ? unresized() : m_state.document;
     const Result<ScenarioDocument> edited = base.with(settingsFor(network, before));
     if (!edited) {
         return engineText(edited.error());
     }
-    m_document = *edited;
+    m_state.document = *edited;
+    if (isResized) {
+        m_state.unresized = base;
+    }
     for (const std::string& key : differingKeys(edited->scenario(), before)) {
         if (const std::optional<Fault> command = settingCommand(scenario(), key)) {
             Q_EMIT liveKeyChanged(*command);
@@ -149,38 +251,40 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
 
 std::string LabSettings::rivalProtocol() const
 {
-    if (m_chosenRival.empty() || m_chosenRival == scenario().protocol.id ||
-        !m_pcs.checkCanRun(m_document, m_chosenRival)) {
+    if (m_state.rival.empty() || m_state.rival == scenario().protocol.id ||
+        !m_pcs.checkCanRun(m_state.document, m_state.rival)) {
         return {};
     }
-    return m_chosenRival;
+    return m_state.rival;
 }
 
 void LabSettings::setRivalProtocol(const std::string& id)
 {
-    m_chosenRival = id;
+    m_state.rival = id;
     Q_EMIT adjusted();
 }
 
 void LabSettings::setState(const State& state)
 {
-    m_experiment = state.experiment;
-    m_chosenRival = state.rival;
-    setDocument(state.document);
+    m_state = state;
+    Q_EMIT replaced();
 }
 
 void LabSettings::adoptExperiment(const ScenarioDocument& experiment)
 {
-    m_experiment = experiment;
-    adjustDocument(experiment);
+    m_state = {.experiment = experiment, .document = experiment, .rival = m_state.rival};
+    Q_EMIT adjusted();
 }
 
 void LabSettings::save() const
 {
     QSettings stored;
-    stored.setValue(QLatin1String(kExperimentKey), QString::fromStdString(m_experiment.json()));
-    stored.setValue(QLatin1String(kLabSettingsKey), QString::fromStdString(m_document.json()));
-    stored.setValue(QLatin1String(kRivalKey), QString::fromStdString(m_chosenRival));
+    stored.setValue(QLatin1String(kExperimentKey), QString::fromStdString(m_state.experiment.json()));
+    stored.setValue(QLatin1String(kLabSettingsKey), QString::fromStdString(m_state.document.json()));
+    stored.setValue(QLatin1String(kRivalKey), QString::fromStdString(m_state.rival));
+    stored.setValue(QLatin1String(kUnresizedKey),
+                    QString::fromStdString(m_state.unresized.value_or(experiment()).json()));
+    stored.setValue(QLatin1String(kStepTimeKey), m_state.stepMs);
 }
 
 std::optional<LabSettings::State> LabSettings::savedState()
@@ -194,6 +298,10 @@ std::optional<LabSettings::State> LabSettings::savedState()
     if (findProtocol(saved.rival) == nullptr) {
         saved.rival.clear();
     }
+    if (const Result<ScenarioDocument> unresized = ScenarioDocument::parse(storedText(kUnresizedKey))) {
+        saved.unresized = *unresized;
+    }
+    saved.stepMs = QSettings().value(QLatin1String(kStepTimeKey)).toDouble();
     return saved;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/measured_network.h"
+#include "engine/scenario/run_settings.h"
 #include "engine/scenario/scenario_document.h"
 
 #include <QObject>
@@ -26,13 +27,10 @@ public:
     /// \param pcs  Must outlive this object.
     explicit LabSettings(const LabPcs& pcs) : m_pcs(pcs) {}
 
-    [[nodiscard]] const ScenarioDocument& experiment() const { return m_experiment; }  ///< As it was loaded.
-    [[nodiscard]] const ScenarioDocument& document() const { return m_document; }      ///< With the user's changes.
-    [[nodiscard]] const Scenario& scenario() const { return m_document.scenario(); }   ///< That of document().
+    [[nodiscard]] const ScenarioDocument& experiment() const { return m_state.experiment; }  ///< As it was loaded.
+    [[nodiscard]] const ScenarioDocument& document() const { return m_state.document; }  ///< With the user's changes.
+    [[nodiscard]] const Scenario& scenario() const { return m_state.document.scenario(); }  ///< That of document().
     [[nodiscard]] const LabPcs& pcs() const { return m_pcs; }
-    /// Returns the keys that the user has changed, without those that merely follow from the protocol or the number of
-    /// workers.
-    [[nodiscard]] std::vector<std::string> changedKeys() const;
     /// Returns why neither the next run nor its rival can use the key \p path, translated. It is empty if one can.
     [[nodiscard]] QString whyNoEffect(const std::string& path) const;
 
@@ -47,6 +45,10 @@ public:
     /// Like setField(), for all keys that describe \p network. On failure, none of them changes.
     QString setNetwork(const MeasuredNetwork& network);
 
+    /// Returns a recipe for each of the data that can be chosen; see lab_data.h. That of the experiment's own data is
+    /// the experiment, so that choosing those again brings it back.
+    [[nodiscard]] std::vector<ScenarioDocument> dataChoices() const;
+
     /// Returns the protocol that the next run races against. It is empty if the user has chosen none or the run's own,
     /// and if the PCs that the Lab runs on cannot run it.
     [[nodiscard]] std::string rivalProtocol() const;
@@ -57,9 +59,22 @@ public:
         ScenarioDocument experiment;
         ScenarioDocument document;
         std::string rival = {};  ///< As the user chose it, even if rivalProtocol() is empty.
+        /// The document before the number of workers was changed, which still has the faults of the removed ones.
+        std::optional<ScenarioDocument> unresized = {};
+        double stepMs = 0.0;  ///< The step time that the document had before it went to full speed.
     };
-    [[nodiscard]] State state() const { return {m_experiment, m_document, m_chosenRival}; }
-    /// Replaces everything. To also stop and forget the runs, use LabSession::load() or LabSession::restore().
+    [[nodiscard]] const State& state() const { return m_state; }
+
+    /// These return the state after one choice of the Lab's controls, or the reason why it is not offered. The order
+    /// of such choices does not matter, except that data bring their own split.
+    [[nodiscard]] Result<State> withData(const std::string& id) const;  ///< See dataIdOf().
+    /// PartitionKind::sites and PartitionKind::groups both mean the sites of the data, whichever form those have.
+    [[nodiscard]] Result<State> withSplit(PartitionKind kind) const;
+    [[nodiscard]] Result<State> withPace(RunPace pace) const;
+    [[nodiscard]] Result<State> withWorkers(int count) const;
+    [[nodiscard]] Result<State> withProtocol(const std::string& id) const;
+
+    /// Replaces everything. To also stop the active run, use LabSession::load() or LabSession::restore().
     void setState(const State& state);
     /// Makes the document of a run that is being opened the experiment. The rival stays.
     void adoptExperiment(const ScenarioDocument& experiment);
@@ -76,11 +91,12 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] bool canRivalUse(const std::string& path) const;
+    [[nodiscard]] ScenarioDocument unresized() const;
+    [[nodiscard]] Result<State> resizedFrom(const Result<ScenarioDocument>& base, int count) const;
+    [[nodiscard]] Result<Settings> siteSettings(const Scenario& base) const;
 
     const LabPcs& m_pcs;
-    ScenarioDocument m_experiment;
-    ScenarioDocument m_document;
-    std::string m_chosenRival;
+    State m_state;
 };
 
 }  // namespace gossip::ui

@@ -1,7 +1,108 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_history.h"
 
+#include "ui/common/engine_text.h"
+#include "ui/lab/session/run_colors.h"
+#include "ui/lab/session/run_store.h"
+
+#include <QDir>
+
+#include <algorithm>
+#include <utility>
+
 namespace gossip::ui {
+
+namespace {
+
+constexpr int kMaxRunsWithEngine = 4;  // An engine holds the data and all models, which can take gigabytes.
+
+/// The history owns its runs, and hands them out as constant so that no view changes them.
+LabRun& editable(const LabRunPtr& run)
+{
+    return const_cast<LabRun&>(*run);
+}
+
+bool isListedIn(const std::vector<LabRunPtr>& runs, const LabRunPtr& run)
+{
+    return std::ranges::find(runs, run) != runs.end();
+}
+
+bool hasSameSetup(const LabRun& a, const LabRun& b)
+{
+    return a.dataKey() == b.dataKey() && a.settings() == b.settings() &&
+           a.scenario.workers.groups == b.scenario.workers.groups;
+}
+
+bool hasFinished(const LabRun& run)
+{
+    return run.summary && run.summary->outcome == RunState::finished;
+}
+
+/// Returns true if the row of two runs with the same settings should show the \p later one.
+bool deservesRow(const LabRun& later, const LabRun& earlier)
+{
+    if (hasFinished(later) || hasFinished(earlier)) {
+        return hasFinished(later);
+    }
+    return later.totals().timeS >= earlier.totals().timeS;
+}
+
+void copyRowLabel(const LabRun& from, LabRun& to)
+{
+    to.number = from.number;
+    to.name = from.name;
+    to.color = from.color;
+    to.isChecked = from.isChecked;
+}
+
+}  // namespace
+
+// --- The list ---
+
+void RunHistory::restore()
+{
+    const QString threadError = m_restoring.startCancelable([this](const std::stop_token& stop) {
+        return [this, restored = readStoredRuns(stop)] { addRestored(restored); };
+    });
+    if (!threadError.isEmpty()) {
+        Q_EMIT failed(threadError);
+    }
+}
+
+void RunHistory::addRestored(const std::vector<std::shared_ptr<LabRun>>& restored)
+{
+    std::vector<LabRunPtr>& own = m_isTemporary ? m_setAside : m_runs;
+    std::vector<LabRunPtr> rows;
+    for (const LabRunPtr run : restored) {
+        const auto hasSameFolder = [&run](const LabRunPtr& other) { return other->folder == run->folder; };
+        if (std::ranges::any_of(own, hasSameFolder)) {  // It was started or opened while the others were being read.
+            continue;
+        }
+        if (rows.empty() || rows.back()->number != run->number) {
+            rows.push_back(run);
+        } else if (deservesRow(*run, *rows.back())) {
+            m_repeats.push_back(std::exchange(rows.back(), run));
+        } else {
+            m_repeats.push_back(run);
+        }
+    }
+    own.insert(own.begin(), rows.begin(), rows.end());
+    Q_EMIT changed();
+}
+
+void RunHistory::setTemporary(bool isOn)
+{
+    if (isOn == m_isTemporary) {
+        return;
+    }
+    m_isTemporary = isOn;
+    m_selected.reset();
+    if (isOn) {
+        m_setAside = std::exchange(m_runs, {});
+    } else {
+        m_runs = std::exchange(m_setAside, {});
+    }
+}
 
 std::vector<LabRunPtr> RunHistory::endedRuns() const
 {
@@ -10,25 +111,281 @@ std::vector<LabRunPtr> RunHistory::endedRuns() const
     return ended;
 }
 
+std::vector<LabRunPtr> RunHistory::runsOn(const std::string& dataKey) const
+{
+    std::vector<LabRunPtr> found = m_runs;
+    std::erase_if(found, [&dataKey](const LabRunPtr& run) { return run->dataKey() != dataKey; });
+    return found;
+}
+
+std::vector<LabRunPtr> RunHistory::withRepeats(std::vector<LabRunPtr> rows) const
+{
+    if (m_isTemporary) {
+        return rows;
+    }
+    for (const LabRunPtr& repeat : m_repeats) {
+        if (std::ranges::count(rows, repeat->number, &LabRun::number) > 0) {
+            rows.push_back(repeat);
+        }
+    }
+    return rows;
+}
+
+std::uint64_t RunHistory::diskBytes(const std::vector<LabRunPtr>& rows) const
+{
+    std::uint64_t bytes = 0;
+    for (const LabRunPtr& run : withRepeats(rows)) {
+        if (run->ownsFolder) {
+            bytes += run->diskBytes;
+        }
+    }
+    return bytes;
+}
+
+// --- Adding runs ---
+
 void RunHistory::append(const std::shared_ptr<LabRun>& run)
 {
-    run->number = m_runs.empty() ? 1 : m_runs.back()->number + 1;
-    if (m_runs.size() == kMaxRuns) {
-        m_runs.erase(m_runs.begin());
+    const std::vector<LabRunPtr> known = withRepeats(m_runs);
+    const auto earlier = std::ranges::find(known, run->folder, &LabRun::folder);
+    if (earlier == known.end()) {
+        giveOwnRow(*run);
+    } else {
+        const LabRunPtr row = *std::ranges::find(m_runs, (*earlier)->number, &LabRun::number);
+        copyRowLabel(*row, *run);
+        run->ownsFolder = (*earlier)->ownsFolder;
+        run->isChecked = true;
+        std::erase(m_runs, row);
+        m_repeats.push_back(row);
+        std::erase(m_repeats, *earlier);
     }
     m_runs.push_back(run);
+    store(*run);
+    freeOldEngines();
+}
+
+void RunHistory::appendRival(const std::shared_ptr<LabRun>& run)
+{
+    const auto isRepeated = [&run](const LabRunPtr& other) { return other->summary && hasSameSetup(*other, *run); };
+    const auto found = std::ranges::find_if(m_runs, isRepeated);
+    if (m_isTemporary || found == m_runs.end()) {
+        return append(run);
+    }
+    // The row moves to the end, because a rival follows the run that it races against.
+    std::rotate(found, found + 1, m_runs.end());
+    exchangeInRow(m_runs.back(), run);
+    run->isChecked = true;
+    chooseColor(*run);
+    store(*run);
+    freeOldEngines();
 }
 
 void RunHistory::replaceStep(const LabRunPtr& run)
 {
-    forgetIf([&run](const LabRun& earlier) { return earlier.number == run->number; });
+    forgetTemporaryIf([&run](const LabRun& earlier) { return earlier.number == run->number; });
     m_runs.push_back(run);
 }
 
-void RunHistory::forgetIf(const std::function<bool(const LabRun&)>& shouldForget)
+/// If all colors are in use, the oldest run on the same data is unchecked, so that the charts stay legible.
+void RunHistory::giveOwnRow(LabRun& run)
 {
-    std::erase_if(m_runs, [&shouldForget](const LabRunPtr& run) { return shouldForget(*run); });
+    int highest = m_isTemporary ? 0 : highestStoredRunNumber();
+    for (const LabRunPtr& other : m_runs) {
+        highest = std::max(highest, other->number);
+    }
+    run.number = highest + 1;
+    std::vector<LabRunPtr> drawn = runsOn(run.dataKey());
+    std::erase_if(drawn, [&run](const LabRunPtr& other) { return !other->isChecked || other.get() == &run; });
+    if (drawn.size() >= kRunColors.size()) {
+        editable(drawn.front()).isChecked = false;
+        store(*drawn.front());
+    }
+    chooseColor(run);
 }
+
+/// Leaves \p run its color unless another run that is drawn with it has the same. It then gets the rarest one.
+void RunHistory::chooseColor(LabRun& run) const
+{
+    const std::vector<LabRunPtr> others = runsOn(run.dataKey());
+    const auto usesOf = [&](report::ColorRole color) {
+        return std::ranges::count_if(others, [&](const LabRunPtr& other) {
+            return other.get() != &run && other->isChecked && other->color == color;
+        });
+    };
+    if (usesOf(run.color) > 0) {
+        run.color = *std::ranges::min_element(kRunColors, {}, usesOf);
+    }
+}
+
+/// The pointers are taken by value because they may be elements of the lists that change.
+void RunHistory::exchangeInRow(LabRunPtr leaving, LabRunPtr entering)
+{
+    copyRowLabel(*leaving, editable(entering));
+    std::ranges::replace(m_runs, leaving, entering);
+    std::erase(m_repeats, entering);
+    m_repeats.push_back(leaving);
+    editable(entering).opponent = leaving->opponent;
+    for (const LabRunPtr& run : m_runs) {
+        if (run->opponent.lock() == leaving) {
+            editable(run).opponent = entering;
+        }
+    }
+    if (m_selected == leaving) {
+        m_selected = entering;
+    }
+}
+
+void RunHistory::review(const LabRunPtr& run)
+{
+    if (run->summary) {
+        measureFolder(run);
+    }
+    std::vector<LabRunPtr> repeats = withRepeats({run});
+    std::erase(repeats, run);
+    if (repeats.empty() || !isListedIn(m_runs, run)) {
+        return;
+    }
+    LabRunPtr best = repeats.front();
+    for (const LabRunPtr& repeat : repeats) {
+        if (deservesRow(*repeat, *best)) {
+            best = repeat;
+        }
+    }
+    if (!hasSameSetup(*run, *best)) {  // The user has changed something during the run.
+        std::erase(m_repeats, best);
+        copyRowLabel(*run, editable(best));
+        m_runs.insert(std::ranges::upper_bound(m_runs, best->number, {}, &LabRun::number), best);
+        editable(run).name.clear();
+        giveOwnRow(editable(run));
+        store(*run);
+        Q_EMIT changed();
+    } else if (run->summary && !deservesRow(*run, *best)) {
+        exchangeInRow(run, best);
+        Q_EMIT changed();
+    }
+}
+
+void RunHistory::freeOldEngines()
+{
+    if (m_isTemporary) {  // A temporary folder goes with its engine.
+        return;
+    }
+    std::vector<LabRunPtr> old = m_repeats;
+    if (std::ssize(m_runs) > kMaxRunsWithEngine) {
+        old.insert(old.end(), m_runs.begin(), m_runs.end() - kMaxRunsWithEngine);
+    }
+    for (const LabRunPtr& run : old) {
+        if (run->summary) {
+            editable(run).engine.reset();
+            editable(run).dataset.reset();
+        }
+    }
+}
+
+void RunHistory::forgetTemporaryIf(const std::function<bool(const LabRun&)>& shouldForget)
+{
+    if (m_isTemporary) {
+        std::erase_if(m_runs, [&shouldForget](const LabRunPtr& run) { return shouldForget(*run); });
+    }
+}
+
+// --- What the user does ---
+
+void RunHistory::setChecked(const std::vector<LabRunPtr>& rows, bool isChecked)
+{
+    for (const LabRunPtr& run : rows) {
+        editable(run).isChecked = isChecked;
+        if (isChecked) {
+            chooseColor(editable(run));
+        }
+        store(*run);
+    }
+    Q_EMIT changed();
+}
+
+void RunHistory::rename(const LabRunPtr& run, const QString& name)
+{
+    editable(run).name = name.simplified();
+    store(*run);
+    Q_EMIT changed();
+}
+
+void RunHistory::remove(const std::vector<LabRunPtr>& rows)
+{
+    for (const LabRunPtr& run : withRepeats(rows)) {
+        std::erase(m_runs, run);
+        std::erase(m_repeats, run);
+        if (run == m_selected) {
+            m_selected.reset();
+        }
+        unstoreRun(*run);
+        if (!run->ownsFolder) {
+            continue;
+        }
+        m_files.start([this, folder = run->folder]() -> BackgroundJob::Completion {
+            if (deleteRunFolder(folder)) {
+                return nullptr;
+            }
+            return
+                [this, folder] { Q_EMIT failed(tr("%1 could not be deleted.").arg(QDir::toNativeSeparators(folder))); };
+        });
+    }
+    Q_EMIT changed();
+}
+
+// --- Files ---
+
+void RunHistory::store(const LabRun& run) const
+{
+    if (m_isTemporary) {
+        return;
+    }
+    storeRun(run);
+    // After a restart, any run of a row may be the one that it shows.
+    for (const LabRunPtr& repeat : m_repeats) {
+        if (repeat->number == run.number) {
+            copyRowLabel(run, editable(repeat));
+            storeRun(*repeat);
+        }
+    }
+}
+
+void RunHistory::measureFolder(const LabRunPtr& run)
+{
+    if (!run->ownsFolder) {
+        return;
+    }
+    m_files.start([this, measured = std::weak_ptr(run), folder = run->folder] {
+        return [this, measured, bytes = folderBytes(folder)] {
+            if (const LabRunPtr listed = measured.lock()) {
+                editable(listed).diskBytes = bytes;
+                Q_EMIT changed();
+            }
+        };
+    });
+}
+
+void RunHistory::requestCurves(const LabRunPtr& run)
+{
+    if (!std::exchange(editable(run).awaitsCurves, false)) {
+        return;
+    }
+    // The task fills a copy, because the window goes on reading the run meanwhile.
+    m_files.start([this, run, copy = std::make_shared<LabRun>(*run)] {
+        return [this, run, copy, outcome = readCurves(*copy)] {
+            copyRowLabel(*run, *copy);
+            copy->opponent = run->opponent;
+            editable(run) = std::move(*copy);
+            Q_EMIT changed();
+            if (!outcome || !outcome->empty()) {
+                const QString problem = outcome ? engineText(outcome->front()) : engineText(outcome.error());
+                Q_EMIT failed(tr("Run #%1: %2").arg(QString::number(run->number), problem));
+            }
+        };
+    });
+}
+
+// --- The selection ---
 
 std::vector<LabRunPtr> RunHistory::shownRuns() const
 {

@@ -1,37 +1,61 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/background_job.h"
 #include "ui/lab/session/lab_run.h"
 
 #include <QObject>
 
+#include <cstdint>
 #include <functional>
 #include <memory>
-#include <utility>
 #include <vector>
 
 namespace gossip::ui {
 
-/// The last few runs of the Lab's experiment, including those in progress, and the one that is selected. Only select()
-/// and deselect() change the selection. Views connect to LabSession::runsChanged().
+/// The Lab's list of runs, including those in progress, and the one that is selected. It keeps every run until the
+/// user removes it, also across starts of the program (see run_store.h).
+///
+/// A rival that runs again with the same settings gets no second row. It shares the number of the earlier run, the row
+/// shows the one that got further, and removing the row removes both.
+///
+/// Views connect to LabSession::runsChanged().
 ///
 /// Threading: GUI thread only.
 class RunHistory : public QObject {
     Q_OBJECT
 public:
-    static constexpr std::size_t kMaxRuns = 4;  ///< A lesson keeps one run per step instead.
+    /// Reads the runs of earlier starts of the program in the background, and then adds them.
+    void restore();
+    /// While this is on, as in a lesson, the user's runs are set aside, and new runs are not stored.
+    void setTemporary(bool isOn);
+    [[nodiscard]] bool isTemporary() const { return m_isTemporary; }
 
     [[nodiscard]] const std::vector<LabRunPtr>& runs() const { return m_runs; }  ///< The newest is last.
     [[nodiscard]] std::vector<LabRunPtr> endedRuns() const;
-    /// Gives \p run the next number and appends it. The oldest run makes room if necessary.
+    [[nodiscard]] std::vector<LabRunPtr> runsOn(const std::string& dataKey) const;  ///< See dataKeyOf().
+    /// Returns the size of the folders that remove() would delete for \p rows.
+    [[nodiscard]] std::uint64_t diskBytes(const std::vector<LabRunPtr>& rows) const;
+
+    /// Gives \p run a number and a color, and appends it. If the list has a run of the same folder, it takes its place.
     void append(const std::shared_ptr<LabRun>& run);
+    /// Like append(), but if an earlier run had the same settings, \p run takes its row.
+    void appendRival(const std::shared_ptr<LabRun>& run);
     /// Appends the run of a lesson's step, and forgets the earlier run that has the same number.
     void replaceStep(const LabRunPtr& run);
-    void setRuns(std::vector<LabRunPtr> runs) { m_runs = std::move(runs); }
-    void forgetIf(const std::function<bool(const LabRun&)>& shouldForget);
-    void clear() { m_runs.clear(); }
+    /// Must be called when \p run has received faults or has ended.
+    void review(const LabRunPtr& run);
+    /// Forgets runs of a temporary list. It does nothing to the user's own runs.
+    void forgetTemporaryIf(const std::function<bool(const LabRun&)>& shouldForget);
 
-    /// Returns the run that is shown, inspected and exported. It is null while the settings are shown instead.
+    void setChecked(const std::vector<LabRunPtr>& rows, bool isChecked);
+    void rename(const LabRunPtr& run, const QString& name);
+    /// Removes \p rows, which must have ended, and deletes the folders that the Lab has created for them.
+    void remove(const std::vector<LabRunPtr>& rows);
+    /// Reads the curves of \p run in the background, if it LabRun::awaitsCurves.
+    void requestCurves(const LabRunPtr& run);
+
+    /// Returns the run that the map shows, and that is inspected. It is null while the settings are shown instead.
     [[nodiscard]] const LabRunPtr& selected() const { return m_selected; }
     /// Returns the selected run and its opponent in a race, in the order of runs().
     [[nodiscard]] std::vector<LabRunPtr> shownRuns() const;
@@ -40,10 +64,26 @@ public:
 
 Q_SIGNALS:
     void runSelected();  ///< Emitted by select(), even for the run that was already selected.
+    void changed();      ///< The user or a background task has changed the list or one of its runs.
+    void failed(const QString& message);
 
 private:
+    void addRestored(const std::vector<std::shared_ptr<LabRun>>& restored);
+    void giveOwnRow(LabRun& run);
+    void chooseColor(LabRun& run) const;
+    void exchangeInRow(LabRunPtr leaving, LabRunPtr entering);
+    void freeOldEngines();
+    void measureFolder(const LabRunPtr& run);
+    void store(const LabRun& run) const;
+    [[nodiscard]] std::vector<LabRunPtr> withRepeats(std::vector<LabRunPtr> rows) const;
+
     std::vector<LabRunPtr> m_runs;
+    std::vector<LabRunPtr> m_repeats;   ///< The runs that share the row of another, and are not shown.
+    std::vector<LabRunPtr> m_setAside;  ///< The user's runs, while the list is temporary.
+    bool m_isTemporary = false;
     LabRunPtr m_selected;
+    BackgroundJob m_files;
+    BackgroundJob m_restoring;
 };
 
 }  // namespace gossip::ui

@@ -3,9 +3,6 @@
 
 #include "engine/compare/race.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/scenario/effective_settings.h"
-#include "engine/scenario/fields.h"
-#include "engine/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/lab_lesson.h"
 #include "ui/lab/session/run_history.h"
@@ -13,21 +10,6 @@
 #include <algorithm>
 
 namespace gossip::ui {
-
-namespace {
-
-/// Removes the keys of other protocols than \p scenario's. The runs of a race share one list of changed keys.
-std::vector<std::string> withoutOtherProtocolsKeys(std::vector<std::string> keys, const Scenario& scenario)
-{
-    const std::vector<std::string> ownKeys = activeParameterKeys(scenario.protocol);
-    std::erase_if(keys, [&ownKeys](const std::string& key) {
-        const bool isOwn = std::ranges::find(ownKeys, key) != ownKeys.end();
-        return key.starts_with("protocol.") && !isOwn;
-    });
-    return keys;
-}
-
-}  // namespace
 
 RunRecorder::RunRecorder(RunHistory& history, const LabLesson& lesson, const RuleSession& rules)
     : m_history(history),
@@ -37,10 +19,8 @@ RunRecorder::RunRecorder(RunHistory& history, const LabLesson& lesson, const Rul
 
 void RunRecorder::begin(const RunSource& source)
 {
-    if (!m_lesson.isActive()) {
-        forgetSupersededRuns(source.runs());
-    }
     m_recorded.clear();
+    m_isDetached = false;
     for (const SourceRun& started : source.runs()) {
         const std::shared_ptr<LabRun> run = makeRun(source, started);
         if (m_lesson.isActive()) {
@@ -48,6 +28,8 @@ void RunRecorder::begin(const RunSource& source)
             const bool isRival = rivalStep && !m_recorded.empty();
             m_lesson.label(*run, isRival ? *rivalStep : m_lesson.stepNumber());
             m_history.replaceStep(run);
+        } else if (!m_recorded.empty() || m_origin.racesLastRun) {
+            m_history.appendRival(run);
         } else {
             m_history.append(run);
         }
@@ -61,23 +43,6 @@ void RunRecorder::begin(const RunSource& source)
     m_history.select(m_recorded.front());
 }
 
-/// The history is short. While the user works on a rule, it should hold the versions of that rule, and not the runs
-/// that failed in it or one copy of the same rival for each race.
-void RunRecorder::forgetSupersededRuns(const std::vector<SourceRun>& starting)
-{
-    const auto usesRule = [](const SourceRun& run) { return run.scenario.protocol.id == kRuleId; };
-    const bool isRaceWithRule = starting.size() > 1 && std::ranges::any_of(starting, usesRule);
-    const auto isStartingAgain = [&starting](const LabRun& earlier) {
-        const std::string json = toJson(earlier.scenario);
-        return std::ranges::any_of(starting, [&json](const SourceRun& run) { return toJson(run.scenario) == json; });
-    };
-    m_history.forgetIf([&](const LabRun& earlier) {
-        const bool isRepeated = isRaceWithRule && isStartingAgain(earlier) && !earlier.wasChangedByHand();
-        const bool hasFailedInRule = earlier.summary && earlier.summary->failure == FailureKind::rule;
-        return isRepeated || hasFailedInRule;
-    });
-}
-
 std::shared_ptr<LabRun> RunRecorder::makeRun(const RunSource& source, const SourceRun& started) const
 {
     auto run = std::make_shared<LabRun>();
@@ -86,7 +51,7 @@ std::shared_ptr<LabRun> RunRecorder::makeRun(const RunSource& source, const Sour
     run->scenario = started.scenario;
     run->folder = started.folder;
     run->engine = started.engine;
-    run->changedKeys = withoutOtherProtocolsKeys(m_origin.changedKeys, started.scenario);
+    run->ownsFolder = started.isNew && !m_history.isTemporary();
     run->leader = m_origin.leader;
     run->isReplay = m_origin.isReplay;
     if (started.scenario.protocol.id == kRuleId) {
@@ -101,27 +66,37 @@ void RunRecorder::pairAsOpponents(const std::shared_ptr<LabRun>& first, const st
     second->raceNotes = first->raceNotes;
     first->opponent = second;
     second->opponent = first;
-    if (m_lesson.isActive()) {
-        return;  // The runs have the colors of their steps.
+    if (m_lesson.isActive() || !m_history.isTemporary()) {
+        return;  // The runs have the colors of their steps or rows.
     }
-    // Gossip keeps the primary color, as in reports.
+    // In the demo, gossip keeps the primary color, as in reports.
     const bool isOnlySecondGossip = isGossip(second->scenario.protocol.id) && !isGossip(first->scenario.protocol.id);
     if (isOnlySecondGossip) {
-        first->color = report::ColorRole::allReduce;
-    } else {
-        second->color = report::ColorRole::allReduce;
+        std::swap(first->color, second->color);
     }
 }
 
 bool RunRecorder::isRecording(const LabRunPtr& run) const
 {
-    return std::ranges::any_of(m_recorded, [&run](const std::shared_ptr<LabRun>& recorded) { return recorded == run; });
+    const auto isThatRun = [&run](const std::shared_ptr<LabRun>& recorded) { return recorded == run; };
+    return isRecording() && std::ranges::any_of(m_recorded, isThatRun);
+}
+
+void RunRecorder::watch(int worker)
+{
+    for (const std::shared_ptr<LabRun>& run : m_recorded) {
+        run->watch(worker);
+    }
 }
 
 void RunRecorder::addLatestUpdates(const RunSource& source)
 {
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
-        m_recorded[i]->add(source.runs()[i].latest);
+        const RunUpdate& update = source.runs()[i].latest;
+        m_recorded[i]->add(update);
+        if (!update.delta.events.empty()) {
+            m_history.review(m_recorded[i]);
+        }
     }
 }
 
@@ -135,6 +110,7 @@ LabRunPtr RunRecorder::end(const RunSource& source, bool isFollowingLeader)
             // A member's own summary covers only its workers, whereas the leader's view covers all.
             run.summary->final = *run.latest().measured;
         }
+        m_history.review(ended[i]);
     }
     m_lastEnded = ended.front();
     return ended.front();
@@ -143,7 +119,6 @@ LabRunPtr RunRecorder::end(const RunSource& source, bool isFollowingLeader)
 void RunRecorder::endLater(const RunSource& source)
 {
     std::vector<std::shared_ptr<LabRun>> ending = std::exchange(m_recorded, {});
-    ending.resize(source.runs().size());  // Runs that were detached have no LabRun, but their failures still matter.
     for (std::size_t i = 0; i < ending.size(); ++i) {
         const std::weak_ptr<LabRun> run = ending[i];  // The Lab may forget the run before it has ended.
         m_lateEnds.start([this, run, engine = source.runs()[i].engine] {
@@ -160,6 +135,7 @@ void RunRecorder::onLateEnd(const std::shared_ptr<LabRun>& run, const Summary& s
         run->engine->drain(last);
         run->add(last);
         run->summary = summary;
+        m_history.review(run);
         Q_EMIT lateRunEnded();
     }
     if (summary.outcome == RunState::failed && summary.failure != FailureKind::rule) {

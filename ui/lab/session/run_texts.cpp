@@ -31,6 +31,11 @@ bool changesSameSetting(const Fault& a, const Fault& b)
            a.loss.has_value() == b.loss.has_value() && a.latencyMs.has_value() == b.latencyMs.has_value();
 }
 
+bool continuesMovement(const Fault& change, const Fault& later)
+{
+    return changesSameSetting(change, later) && later.atS - change.atS < kSliderMovementS;
+}
+
 bool isAtStandstill(const RunStatus& status)
 {
     return status.state == RunState::stalled || status.standstillS > kMinStandstillS;
@@ -73,6 +78,23 @@ std::vector<RunMark> withOverlapsJoined(const std::vector<RunMark>& marks)
 
 }  // namespace
 
+QString RunTexts::throughput(double samplesPerSecond)
+{
+    const double lastDigit = std::pow(10.0, std::floor(std::log10(std::max(samplesPerSecond, 100.0))) - 2.0);
+    return fixedText(lastDigit * std::round(samplesPerSecond / lastDigit), 0);
+}
+
+QString RunTexts::throughputUnit(const Scenario& scenario)
+{
+    const bool hasImages = scenario.dataset.path.empty() && !scenario.dataset.isPoints();
+    return hasImages ? tr("images/s") : tr("samples/s");
+}
+
+QString RunTexts::workerCount(int count)
+{
+    return count == 1 ? tr("1 worker") : tr("%1 workers").arg(count);
+}
+
 QString RunTexts::latency(double milliseconds)
 {
     return tr("%1 ms").arg(numberText(milliseconds, 4));
@@ -106,10 +128,7 @@ QString RunTexts::lossShare(double share)
 QString RunTexts::network(const Scenario& scenario)
 {
     const NetworkSpec& links = scenario.network;
-    QStringList parts = {tr("%1 workers").arg(scenario.workers.count), latency(links.latencyMs)};
-    if (scenario.workers.count == 1) {
-        parts.front() = tr("1 worker");
-    }
+    QStringList parts = {workerCount(scenario.workers.count), latency(links.latencyMs)};
     if (links.packetLoss > 0.0) {
         parts << packetLoss(links.packetLoss);
     }
@@ -184,15 +203,13 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
     const std::vector<FaultInstance> all = run.faults();
     for (auto each = all.begin(); each != all.end(); ++each) {
         const Fault& fault = each->fault;
-        const auto continuesMovement = [&fault](const FaultInstance& later) {
-            return changesSameSetting(fault, later.fault) && later.fault.atS - fault.atS < kSliderMovementS;
-        };
+        const auto follows = [&fault](const FaultInstance& later) { return continuesMovement(fault, later.fault); };
         const bool isRealOutage = each - all.begin() >= std::ssize(status.faults->all());
         if (isRealOutage && fault.kind == FaultKind::crash) {
             found.push_back({fault.atS, std::min(each->untilS(), status.timeS), outageLabel(fault, run)});
         } else if (!isSetting(fault)) {
             found.push_back({fault.atS, std::min(each->untilS(), status.timeS), markLabel(fault, run.scenario)});
-        } else if (std::none_of(each + 1, all.end(), continuesMovement)) {
+        } else if (std::none_of(each + 1, all.end(), follows)) {
             found.push_back({fault.atS, std::nullopt, markLabel(fault, run.scenario)});
         }
     }
@@ -262,29 +279,20 @@ QString RunTexts::protocolName(const std::string& id)
 
 QString RunTexts::evaluationTime(const LabRun& run, double timeS)
 {
-    const MetricsRow latest = run.latest().measured ? run.latest().measured->metrics : MetricsRow();
-    return secondsText(timeS, evaluationIntervalS(run.scenario, latest, 0.0));
+    return secondsText(timeS, evaluationIntervalS(run.scenario, run.totals(), 0.0));
 }
 
-QString RunTexts::name(const LabRun& run)
+QStringList RunTexts::faultLabels(const Scenario& scenario)
 {
-    QStringList found = {shortName(run)};
-    if (run.scenario.clock == Clock::distributed) {
-        found << tr("on %1 PCs").arg(run.scenario.nodes.hosts.size());
+    QStringList labels;
+    const std::vector<Fault>& all = scenario.faults;
+    for (auto each = all.begin(); each != all.end(); ++each) {
+        const auto follows = [each](const Fault& later) { return continuesMovement(*each, later); };
+        if (!isSetting(*each) || std::none_of(each + 1, all.end(), follows)) {
+            labels << markLabel(*each, scenario);
+        }
     }
-    if (run.isReplay) {
-        found << tr("replayed");
-    }
-    for (const std::string& key : run.changedKeys) {
-        found << settingText(run.scenario, key);
-    }
-    const std::vector<RunMark> events = marks(run);
-    if (events.size() == 1) {
-        found << events.front().label;
-    } else if (events.size() > 1) {
-        found << tr("%1 and %2 more").arg(events.front().label).arg(events.size() - 1);
-    }
-    return found.join(tr(", ", "between the differences of a run"));
+    return labels;
 }
 
 QString RunTexts::shortName(const LabRun& run)
@@ -355,18 +363,40 @@ QString RunTexts::standing(const LabRun& run)
     return {};
 }
 
-QString RunTexts::result(const LabRun& run)
+QString RunTexts::raceResult(const LabRun& first, const LabRun& second)
 {
-    constexpr double kNotableStandstillS = 3.0;
-    if (!hasPlainResult(run)) {
-        return standing(run);
+    if (hasPlainResult(first) && hasPlainResult(second) && !first.latest().isOwnView) {
+        return tr("%1, while %2.").arg(outcomeClause(first), outcomeClause(second));
     }
-    QStringList sentences = {achievement(run), exportedModel(run)};
-    if (run.longestStandstillS() > kNotableStandstillS) {
-        sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
-    }
+    QStringList sentences = {result(first), result(second)};
     sentences.removeAll(QString());
     return sentences.join(u' ');
+}
+
+QString RunTexts::outcomeClause(const LabRun& run)
+{
+    if (run.targetOutcome() == TargetOutcome::reached) {
+        const QString target = compactPercentText(run.scenario.effectiveTargetAccuracy());
+        return tr("%1 reached %2 after %3").arg(shortName(run), target, cost(run, *run.toTarget()));
+    }
+    return tr("%1 ended at %2").arg(shortName(run), percentText(run.quality()));
+}
+
+QStringList RunTexts::notes(const LabRun& run)
+{
+    constexpr double kNotableStandstillS = 3.0;
+    QStringList sentences;
+    for (const LocalizedText& note : run.notes()) {
+        sentences << engineText(note);
+    }
+    if (hasPlainResult(run)) {
+        sentences << exportedModel(run);
+        if (run.longestStandstillS() > kNotableStandstillS) {
+            sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
+        }
+    }
+    sentences.removeAll(QString());
+    return sentences;
 }
 
 QString RunTexts::manner(const LabRun& run)
@@ -381,8 +411,11 @@ QString RunTexts::cost(const LabRun& run, const Transfer& used)
     return used.bytes > 0 ? tr("%1 and %2 of traffic").arg(time, byteCountText(used.bytes)) : time;
 }
 
-QString RunTexts::achievement(const LabRun& run)
+QString RunTexts::result(const LabRun& run)
 {
+    if (!hasPlainResult(run)) {
+        return standing(run);
+    }
     const QString how = manner(run);
     const QString quality = percentText(run.quality());
     if (run.latest().isOwnView) {
@@ -404,7 +437,7 @@ QString RunTexts::exportedModel(const LabRun& run)
     if (!score || std::abs(*score - *run.quality()) < kLargeDifference) {
         return {};
     }
-    return tr("That run’s exported model gets %1.").arg(percentText(score));
+    return tr("The exported model gets %1.").arg(percentText(score));
 }
 
 QString RunTexts::state(const LabRun& run)

@@ -34,8 +34,10 @@ public:
     static QString protocolName(const std::string& id);
     /// Formats the time of an evaluation of \p run, no more precisely than the evaluations follow each other.
     static QString evaluationTime(const LabRun& run, double timeS);
-    /// Names \p run by its protocol, the settings that the user changed, and the first thing that happened in it.
-    static QString name(const LabRun& run);
+    /// Names the faults and the changes of settings that \p scenario schedules, as marks() would.
+    static QStringList faultLabels(const Scenario& scenario);
+    /// Names one setting with its value, such as "p = 10 %" or "Batch size: 32".
+    static QString settingText(const Scenario& scenario, const std::string& key);
     /// Names \p run by its protocol, its rule or its step in a lesson.
     static QString shortName(const LabRun& run);
     /// Puts the number of \p run before \p text, so that its curve can be found in the table. A lesson has no table.
@@ -43,8 +45,14 @@ public:
     /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs. The name
     /// is never its subject, because a lesson may call a run "With a timeout".
     static QString standing(const LabRun& run);
-    /// States the time, the traffic and the quality of a run that has trained to its end. For others, see standing().
+    /// States in one sentence the time, the traffic and the quality of a run that has trained to its end. For others,
+    /// see standing().
     static QString result(const LabRun& run);
+    /// Like result(), for both runs of a race.
+    static QString raceResult(const LabRun& first, const LabRun& second);
+    /// Returns what the result of \p run does not say, but must not be read without. It has every note that the command
+    /// line prints for the same run.
+    static QStringList notes(const LabRun& run);
     /// Writes out the arithmetic of \p mix.
     static QString arithmetic(const Mix& mix, const Scenario& scenario);
     /// Returns one sentence on the state or result of \p run, or an empty string if it simply runs.
@@ -54,7 +62,12 @@ public:
     /// Describes the workers and their links, such as "6 workers, 30 ms, 1 % packet loss".
     static QString network(const Scenario& scenario);
 
-    /// These format the values of the sliders.
+    /// Formats a number of samples per second, no more precisely than it can be measured.
+    static QString throughput(double samplesPerSecond);
+    static QString throughputUnit(const Scenario& scenario);  ///< Such as "images/s".
+
+    /// These format the values of the controls.
+    static QString workerCount(int count);
     static QString latency(double milliseconds);
     static QString bandwidth(double mbps);
     static QString lossShare(double share);
@@ -62,7 +75,7 @@ public:
 private:
     static QString manner(const LabRun& run);  ///< Begins a sentence, as "With GoSGD" or "Alone" does.
     static QString cost(const LabRun& run, const Transfer& used);
-    static QString achievement(const LabRun& run);
+    static QString outcomeClause(const LabRun& run);  ///< A part of the sentence of raceResult().
     /// States the score of the model that Export saves, if it differs much from the workers' own. Otherwise it is
     /// empty.
     static QString exportedModel(const LabRun& run);
@@ -70,7 +83,6 @@ private:
     static QString packetLoss(double share);
     static QString droppedMessages(double share);
     static QString protocolKind(const std::string& id);
-    static QString settingText(const Scenario& scenario, const std::string& key);
     static QString markLabel(const Fault& fault, const Scenario& scenario);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);
 };

@@ -3,9 +3,34 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <limits>
 
 namespace gossip::ui {
+
+namespace {
+
+using PointCoordinate = qreal (QPointF::*)() const;
+
+/// Returns the coordinate \p wanted where the coordinate \p given, by which \p points are sorted, is \p at.
+double interpolate(const std::vector<QPointF>& points, PointCoordinate given, double at, PointCoordinate wanted)
+{
+    if (points.empty()) {
+        return 0.0;
+    }
+    const auto after = std::ranges::lower_bound(points, at, {}, given);
+    if (after == points.begin()) {
+        return std::invoke(wanted, points.front());
+    }
+    if (after == points.end()) {
+        return std::invoke(wanted, points.back());
+    }
+    const QPointF& before = *std::prev(after);
+    const double share = (at - std::invoke(given, before)) / std::invoke(given, *after - before);
+    return std::lerp(std::invoke(wanted, before), std::invoke(wanted, *after), share);
+}
+
+}  // namespace
 
 void SeriesBuffer::append(double timeS, double value)
 {
@@ -120,6 +145,16 @@ std::optional<QPointF> SeriesBuffer::newest() const
         return std::nullopt;
     }
     return m_points.back();
+}
+
+double SeriesBuffer::valueAt(double timeS) const
+{
+    return interpolate(m_points, &QPointF::x, timeS, &QPointF::y);
+}
+
+double SeriesBuffer::timeOf(double value) const
+{
+    return interpolate(m_points, &QPointF::y, value, &QPointF::x);
 }
 
 }  // namespace gossip::ui

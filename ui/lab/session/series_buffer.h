@@ -33,6 +33,10 @@ public:
     [[nodiscard]] std::span<const QPointF> between(double afterS, double untilS) const;
     /// Returns the last point, or nullopt if there is none or it is a gap.
     [[nodiscard]] std::optional<QPointF> newest() const;
+    /// Interpolates a series without gaps at \p timeS, and holds its first and last value. It is 0 for an empty series.
+    [[nodiscard]] double valueAt(double timeS) const;
+    /// The inverse of valueAt() for a series that never falls: returns when it first reaches \p value, or else its end.
+    [[nodiscard]] double timeOf(double value) const;
 
 private:
     using Span = std::pair<std::size_t, std::size_t>;  // A half-open index range.

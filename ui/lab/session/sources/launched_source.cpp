@@ -2,8 +2,6 @@
 #include "ui/lab/session/sources/launched_source.h"
 
 #include "engine/exchange/protocols/rule/rule.h"
-#include "engine/run/folder/run_files.h"
-#include "engine/run/folder/summary_json.h"
 #include "ui/common/background_job.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
@@ -12,28 +10,21 @@
 #include <QDir>
 #include <QThread>
 
-#include <cstdint>
 #include <utility>
 
 namespace gossip::ui {
 
 namespace {
 
-/// Ends and deletes \p run, and then disposes of its folder. Blocks until the run has been evaluated and saved.
+/// Ends and deletes \p run, and then its folder if that is temporary. Blocks until the run has been evaluated and
+/// saved.
 void destroyRun(Run* run, const QString& folder, bool isTemporary)
 {
     run->leave();
-    const std::uint64_t steps = run->wait().final.metrics.steps;
+    run->wait();
     delete run;
-    // Only a folder that still holds this run's result may be deleted later as an unsaved run; see kMaxUnsavedRuns.
-    // Equal numbers of steps show that it does.
-    const auto saved = readSummaryFile(folder.toStdString());
     if (isTemporary) {
         QDir(folder).removeRecursively();
-    } else if (saved && saved->summary.final.metrics.steps == steps) {
-        releaseUnsavedRun(folder);
-    } else {
-        keepRunFolder(folder);  // The command line has resumed the run meanwhile.
     }
 }
 
@@ -128,14 +119,11 @@ Result<void> LaunchedSource::launchLocally(const Scenario& scenario, const RunOp
 void LaunchedSource::addRun(std::unique_ptr<Run> engine, const RunOptions& options, const QString& folder)
 {
     const QString nativeFolder = QString::fromStdString(options.folder);
-    if (!m_isTemporary && !options.resume) {
-        addUnsavedRun(nativeFolder);
-    }
     const auto deleter = [nativeFolder, isTemporary = m_isTemporary](Run* run) {
         destroyRunOffGuiThread(run, nativeFolder, isTemporary);
     };
     const std::shared_ptr<Run> shared(engine.release(), deleter);
-    m_runs.push_back({.engine = shared, .scenario = shared->scenario(), .folder = folder});
+    m_runs.push_back({.engine = shared, .scenario = shared->scenario(), .folder = folder, .isNew = !options.resume});
 }
 
 }  // namespace gossip::ui

@@ -28,6 +28,7 @@ struct SourceRun {
     std::shared_ptr<Run> engine = {};
     Scenario scenario = {};
     QString folder = {};
+    bool isNew = false;  ///< True if the folder was created for this run, and false if the user has chosen it.
     RunUpdate latest = {};
     std::optional<Summary> summary = {};  ///< Set when all runs of the source have ended.
 };

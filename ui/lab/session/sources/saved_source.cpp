@@ -9,6 +9,14 @@
 
 namespace gossip::ui {
 
+Summary interruptedSummary()
+{
+    Summary summary;
+    summary.outcome = RunState::failed;
+    summary.reason = {QT_TRANSLATE_NOOP("engine", "The run was interrupted."), {}};
+    return summary;
+}
+
 SavedSource::SavedSource(const QString& folder) : RunSource(ScenarioDocument())
 {
     m_runs.push_back({.folder = folder});
@@ -21,11 +29,7 @@ Result<void> SavedSource::load(const std::stop_token&, const ProgressCallback&)
     m_document = m_files.document;
     run.scenario = m_files.scenario;
     m_readWarnings = m_files.readWarnings;
-    if (m_files.summary) {
-        m_summary = *m_files.summary;
-    } else {
-        m_summary.outcome = RunState::failed;  // A folder without a summary belongs to an interrupted run.
-    }
+    m_summary = m_files.summary.value_or(interruptedSummary());
     return {};
 }
 

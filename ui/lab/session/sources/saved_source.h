@@ -6,6 +6,9 @@
 
 namespace gossip::ui {
 
+/// Returns what stands in for the summary of a folder that has none.
+Summary interruptedSummary();
+
 /// An earlier run that is read from its folder. It has no engine, and all its updates come from replayHistory().
 class SavedSource : public RunSource {
 public:

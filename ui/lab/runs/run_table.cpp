@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/runs/run_table.h"
+
+#include "ui/common/display_text.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/charts/time_chart.h"
+#include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_comparison.h"
+#include "ui/lab/session/run_texts.h"
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+bool hasVisiblyWaited(const LabRunPtr& run)
+{
+    constexpr double kRoundsToOnePercent = 0.005;
+    return run->shareWaited >= kRoundsToOnePercent;
+}
+
+bool ranAtFullSpeed(const LabRun& run)
+{
+    return paceOf(run.scenario) == RunPace::fullSpeed && run.scenario.workload == Workload::training;
+}
+
+double targetOfRun(const LabRun& run)
+{
+    return run.scenario.workload == Workload::training ? run.scenario.effectiveTargetAccuracy() : 0.0;
+}
+
+QString qualityTitle(const Scenario& scenario)
+{
+    switch (qualityOf(scenario.workload)) {
+    case Quality::score:
+        return metricTitleText(scenario.evaluation.metric);
+    case Quality::averagingError:
+        return RunTable::tr("Distance from the true mean");
+    case Quality::consensusDistance:
+        break;
+    }
+    return RunTable::tr("Divergence");
+}
+
+/// Returns the words that stand in place of the cost of the target, or an empty string if \p run has reached it.
+QString whyNoCostOfTarget(const LabRun& run)
+{
+    if (run.hasMissedLeader() && !run.toTarget()) {
+        return RunTable::tr("unknown");
+    }
+    if (run.targetOutcome() != TargetOutcome::reached) {
+        return engineText(targetOutcomeText(run.targetOutcome()));
+    }
+    return {};
+}
+
+std::optional<double> numericSetting(const LabRun& run, const std::string& key)
+{
+    bool isNumber = false;
+    const auto found = run.settings().find(key);
+    const double number =
+        found == run.settings().end() ? 0.0 : QString::fromStdString(found->second).toDouble(&isNumber);
+    return isNumber ? std::optional(number) : std::nullopt;
+}
+
+QString rowNameOf(const LabRun& run)
+{
+    const QString name = run.name.isEmpty() && run.isReplay ? RunTable::tr("replayed") : run.name;
+    return RunTexts::numbered(run, name).trimmed();
+}
+
+}  // namespace
+
+RunTable::RunTable(LabSession& lab, QObject* parent) : QAbstractTableModel(parent), m_lab(lab) {}
+
+void RunTable::refresh()
+{
+    m_comparable = m_lab.comparableRuns();
+    const auto nameCell = [](const LabRun& run) { return Cell{rowNameOf(run), run.number}; };
+    std::vector<Column> columns = {{.title = tr("Run"), .cell = nameCell, .isNumeric = false}};
+    std::ranges::move(settingColumns(), std::back_inserter(columns));
+    std::ranges::move(resultColumns(), std::back_inserter(columns));
+    const bool hasSameShape =
+        m_rows == m_lab.history().runs() && std::ranges::equal(columns, m_columns, {}, &Column::title, &Column::title);
+    if (!hasSameShape) {
+        beginResetModel();
+        m_rows = m_lab.history().runs();
+        m_columns = std::move(columns);
+        endResetModel();
+        return;
+    }
+    m_columns = std::move(columns);
+    // The names are left out, because an open editor would lose what has been typed.
+    if (!m_rows.empty()) {
+        Q_EMIT dataChanged(index(0, 1), index(rowCount() - 1, columnCount() - 1));
+    }
+}
+
+std::vector<RunTable::Column> RunTable::settingColumns() const
+{
+    std::vector<std::string> keys = RunComparison(m_comparable).differingKeys();
+    const bool hasOtherData = m_comparable.size() < m_lab.history().runs().size();
+    if (hasOtherData && std::ranges::count(keys, kDataSetting) == 0) {
+        keys.insert(keys.begin(), kDataSetting);
+    }
+    std::vector<Column> columns;
+    for (const std::string& key : keys) {
+        const auto cell = [key](const LabRun& run) {
+            return Cell{RunComparison::value(run, key), numericSetting(run, key)};
+        };
+        const auto hasNumber = [&key](const LabRunPtr& run) { return numericSetting(*run, key).has_value(); };
+        columns.push_back({RunComparison::title(key), cell, std::ranges::any_of(m_comparable, hasNumber)});
+    }
+    return columns;
+}
+
+std::vector<RunTable::Column> RunTable::resultColumns() const
+{
+    const auto quality = [](const LabRun& run) {
+        const bool isScore = run.scenario.workload == Workload::training;
+        return Cell{isScore ? percentText(run.quality()) : numberText(run.quality()), run.quality()};
+    };
+    const auto traffic = [](const LabRun& run) {
+        return Cell{byteCountText(run.totals().bytesSent), double(run.totals().bytesSent)};
+    };
+    const auto speed = [](const LabRun& run) {
+        const std::optional<double> perSecond = meanSamplesPerSecond(run.scenario, run.totals());
+        return perSecond && ranAtFullSpeed(run) ? Cell{RunTexts::throughput(*perSecond), perSecond} : Cell();
+    };
+    const auto idleTime = [](const LabRun& run) { return Cell{percentText(run.shareWaited, 0), run.shareWaited}; };
+    std::vector<Column> columns = {{qualityTitle(m_lab.shownScenario()), quality}};
+    std::ranges::move(targetColumns(), std::back_inserter(columns));
+    columns.push_back({.title = tr("Traffic"), .cell = traffic, .help = tr("All that the workers have sent.")});
+    if (std::ranges::any_of(m_comparable, [](const LabRunPtr& run) { return ranAtFullSpeed(*run); })) {
+        columns.push_back({RunTexts::throughputUnit(m_lab.shownScenario()), speed});
+    }
+    if (std::ranges::any_of(m_comparable, hasVisiblyWaited)) {
+        columns.push_back({tr("Idle time"), idleTime});
+    }
+    return columns;
+}
+
+/// Returns the time and the traffic that the runs needed for the target or, if there is none, their duration.
+std::vector<RunTable::Column> RunTable::targetColumns() const
+{
+    const Scenario& shown = m_lab.shownScenario();
+    const double target = shown.workload == Workload::training ? shown.effectiveTargetAccuracy() : 0.0;
+    if (target <= 0.0) {
+        const auto duration = [](const LabRun& run) {
+            return Cell{secondsText(run.totals().timeS, run.scenario.recordingEveryS), run.totals().timeS};
+        };
+        return {{tr("Time"), duration}};
+    }
+    // The title names the target, so a run that had another one gets no cell.
+    const auto costCell = [target](const LabRun& run, bool isTime) {
+        if (targetOfRun(run) != target) {
+            return Cell();
+        }
+        if (const QString instead = whyNoCostOfTarget(run); !instead.isEmpty()) {
+            return Cell{instead, HUGE_VAL};
+        }
+        const Transfer needed = *run.toTarget();
+        if (isTime) {
+            return Cell{RunTexts::evaluationTime(run, needed.seconds), needed.seconds};
+        }
+        return Cell{byteCountText(needed.bytes), double(needed.bytes)};
+    };
+    const QString percent = compactPercentText(target);
+    const QString help = tr("The target is reached when two tests in a row meet it.");
+    return {{.title = tr("Time to %1").arg(percent),
+             .cell = [costCell](const LabRun& run) { return costCell(run, true); },
+             .help = help},
+            {.title = tr("Traffic to %1").arg(percent),
+             .cell = [costCell](const LabRun& run) { return costCell(run, false); },
+             .help = help}};
+}
+
+int RunTable::rowOf(const LabRunPtr& run) const
+{
+    return int(std::ranges::find(m_rows, run) - m_rows.begin());
+}
+
+bool RunTable::isComparable(const LabRunPtr& run) const
+{
+    return std::ranges::find(m_comparable, run) != m_comparable.end();
+}
+
+int RunTable::rowCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : int(m_rows.size());
+}
+
+int RunTable::columnCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : int(m_columns.size());
+}
+
+QVariant RunTable::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || section >= columnCount()) {
+        return {};
+    }
+    const Column& column = m_columns[std::size_t(section)];
+    switch (role) {
+    case Qt::DisplayRole:
+        return column.title;
+    case Qt::ToolTipRole:
+        return column.help;
+    case Qt::TextAlignmentRole:
+        return int(Qt::AlignVCenter | (column.isNumeric ? Qt::AlignRight : Qt::AlignLeft));
+    default:
+        return {};
+    }
+}
+
+QVariant RunTable::data(const QModelIndex& index, int role) const
+{
+    const LabRunPtr& run = runInRow(index.row());
+    const Column& column = m_columns[std::size_t(index.column())];
+    switch (role) {
+    case Qt::DisplayRole:
+        return column.cell(*run).text;
+    case kSortRole:
+        if (column.isNumeric || index.column() == 0) {
+            return column.cell(*run).number.value_or(-HUGE_VAL);
+        }
+        return column.cell(*run).text;
+    case Qt::TextAlignmentRole:
+        return headerData(index.column(), Qt::Horizontal, role);
+    case Qt::ForegroundRole:
+        return isComparable(run) ? theme().ink : theme().muted;
+    case Qt::ToolTipRole:
+        if (!isComparable(run)) {
+            return tr("This run has other data. Select it to draw the runs on those.");
+        }
+        return tr("A double click restores the settings, and F2 renames the run.");
+    default:
+        return index.column() == 0 ? nameData(run, role) : QVariant();
+    }
+}
+
+QVariant RunTable::nameData(const LabRunPtr& run, int role) const
+{
+    switch (role) {
+    case Qt::EditRole:
+        return run->name;
+    case Qt::CheckStateRole:
+        return run->isChecked ? Qt::Checked : Qt::Unchecked;
+    case Qt::DecorationRole:
+        return run->isChecked && isComparable(run) ? curveColor(run->color) : theme().grid;
+    default:
+        return {};
+    }
+}
+
+Qt::ItemFlags RunTable::flags(const QModelIndex& index) const
+{
+    const Qt::ItemFlags common = QAbstractTableModel::flags(index);
+    return index.column() == 0 ? common | Qt::ItemIsUserCheckable | Qt::ItemIsEditable : common;
+}
+
+bool RunTable::setData(const QModelIndex& index, const QVariant& value, int role)
+{
+    constexpr int kMaxNameLength = 80;
+    const LabRunPtr run = runInRow(index.row());
+    if (role == Qt::CheckStateRole) {
+        m_lab.history().setChecked({run}, value.toInt() == Qt::Checked);
+    } else if (role == Qt::EditRole) {
+        m_lab.history().rename(run, value.toString().left(kMaxNameLength));
+    } else {
+        return false;
+    }
+    Q_EMIT dataChanged(index, index);
+    return true;
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/lab/session/lab_run.h"
+
+#include <QString>
+
+#include <cstdint>
+#include <memory>
+#include <stop_token>
+#include <vector>
+
+/// Keeps the Lab's list of runs across starts of the program. The application settings hold one entry per run, with its
+/// folder and with what the user sees of it: number, name, color and check mark. Everything else is read from the
+/// folder. An entry is written when its run starts, so a kill loses none.
+///
+/// Threading: the functions may be called from any thread. All but the first three can block for seconds.
+namespace gossip::ui {
+
+void storeRun(const LabRun& run);  ///< Adds or replaces the entry for the folder of \p run.
+void unstoreRun(const LabRun& run);
+int highestStoredRunNumber();  ///< It is 0 if there are no entries.
+
+/// Returns the stored runs in the order of their numbers. Most are LabRun::awaitsCurves. A run is left out if its
+/// folder is missing or damaged, or is still being written. Its entry stays, because a drive may come back.
+std::vector<std::shared_ptr<LabRun>> readStoredRuns(const std::stop_token& stop);
+
+/// Adds the records and the events of its folder to \p run, which must not have had any update.
+/// \return A message for each table that could be read only in part.
+Result<std::vector<LocalizedText>> readCurves(LabRun& run);
+
+std::uint64_t folderBytes(const QString& folder);
+/// Deletes \p folder with all that it holds, provided that it is the folder of a run. Returns false if some of it
+/// stays.
+bool deleteRunFolder(const QString& folder);
+
+}  // namespace gossip::ui
