@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/record_metrics.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "engine/run/clocks/scheduler.h"
 #include "engine/run/metrics/consensus.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -64,8 +65,9 @@ std::vector<const RoutedMessage*> messagesInFlight(Scheduler& scheduler)
 
 std::string nameOfIsland(const std::vector<int>& island, const Scenario& scenario)
 {
+    const auto hasOneSite = [&scenario](int worker) { return sitesOfWorker(scenario.workers, worker).size() == 1; };
     for (const auto& [name, members] : scenario.workers.groups) {
-        if (std::is_permutation(island.begin(), island.end(), members.begin(), members.end())) {
+        if (std::ranges::is_permutation(island, members) && std::ranges::all_of(island, hasOneSite)) {
             return name;
         }
     }

@@ -52,15 +52,6 @@ Result<void> checkWorkers(const WorkersSpec& workers)
         return error(GOSSIP_TEXT("workers.groups: there are %1 sites; the limit is %2"),
                      {std::to_string(workers.groups.size()), std::to_string(kMaxGroups)});
     }
-    std::set<int> seen;
-    for (const auto& [name, members] : workers.groups) {
-        for (const int worker : members) {
-            if (!seen.insert(worker).second) {
-                return error(GOSSIP_TEXT("%1: worker %2 is in two groups; each worker can be in only one"),
-                             {pathTo("workers.groups", name), std::to_string(worker)});
-            }
-        }
-    }
     return {};
 }
 

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/worker_count.h"
 
+#include "engine/core/list_search.h"
+#include "engine/core/spec/worker_sites.h"
+#include "engine/core/text/utf8.h"
+
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -12,38 +17,118 @@ namespace gossip::scenario {
 
 namespace {
 
-/// Returns \p name, with as many primes appended as it takes to tell it from the names of the other \p workers.
-std::string uniqueWorkerName(const WorkersSpec& workers, std::string name)
+constexpr std::size_t kMaxSitesInName = 80;  // In characters. It leaves room for a number within the limit for names.
+
+/// Gives \p worker the name \p name, with as many primes appended as it takes to tell it from the other workers.
+void nameWorker(WorkersSpec& workers, int worker, std::string name)
 {
-    while (std::ranges::find(workers.names, name) != workers.names.end()) {
+    if (workers.names.empty()) {
+        return;
+    }
+    // The worker's own entry is empty meanwhile, so an empty name gets a prime too, and is then valid.
+    workers.names[std::size_t(worker)].clear();
+    while (contains(workers.names, name)) {
         name += "'";
     }
-    return name;
+    workers.names[std::size_t(worker)] = std::move(name);
 }
 
-/// Adds \p worker to the smallest site and names it after that. Without sites, it is named after its index.
-void addWorker(WorkersSpec& workers, int worker)
+void nameWorkerAfterItsSites(WorkersSpec& workers, int worker)
 {
+    nameWorker(workers, worker, truncateForDisplay(nameAfterSites(sitesOfWorker(workers, worker)), kMaxSitesInName));
+}
+
+/// Adds \p change to the number of every worker from \p first on, wherever \p scenario gives one.
+void shiftWorkerNumbers(Scenario& scenario, int first, int change)
+{
+    const auto shifted = [=](int worker) { return worker >= first ? worker + change : worker; };
+    const auto shiftAll = [&](std::vector<int>& workers) { std::ranges::transform(workers, workers.begin(), shifted); };
+    for (auto& [site, members] : scenario.workers.groups) {
+        shiftAll(members);
+    }
+    std::map<int, double> labelNoise;
+    for (const auto& [worker, share] : scenario.dataset.labelNoiseByWorker) {
+        labelNoise[shifted(worker)] = share;
+    }
+    scenario.dataset.labelNoiseByWorker = std::move(labelNoise);
+    for (Fault& fault : scenario.faults) {
+        shiftAll(fault.workers);
+        std::ranges::for_each(fault.groups, shiftAll);
+        fault.from = shifted(fault.from);
+        fault.to = shifted(fault.to);
+    }
+}
+
+/// Inserts an element for \p worker into a list that is empty or has one element per worker.
+template <class T>
+void insertElementFor(std::vector<T>& perWorker, int worker, T value)
+{
+    if (!perWorker.empty()) {
+        perWorker.insert(perWorker.begin() + worker, std::move(value));
+    }
+}
+
+/// Makes room for a worker with the number \p worker, which has no site and no name yet.
+void insertWorker(Scenario& scenario, int worker)
+{
+    shiftWorkerNumbers(scenario, worker, 1);
+    insertElementFor(scenario.workers.names, worker, std::string());
+    insertElementFor(scenario.workers.speed, worker, 1.0);
+    insertElementFor(scenario.startValues, worker, 0.0);
+}
+
+/// Appends \p worker to the smallest site and names it after that. Without sites, it is named after its index.
+void appendWorker(Scenario& scenario, int worker)
+{
+    insertWorker(scenario, worker);
+    WorkersSpec& workers = scenario.workers;
     std::string name = std::to_string(worker);
     if (!workers.groups.empty()) {
         const auto sizeOf = [](const auto& site) { return site.second.size(); };
         auto& [site, members] = *std::ranges::min_element(workers.groups, {}, sizeOf);
         members.push_back(worker);
         if (!site.empty()) {
-            name = site + "-" + std::to_string(members.size());
+            name = truncateForDisplay(site, kMaxSitesInName) + "-" + std::to_string(members.size());
         }
     }
-    if (!workers.names.empty()) {
-        workers.names.push_back(uniqueWorkerName(workers, name));
-    }
-    if (!workers.speed.empty()) {
-        workers.speed.push_back(1.0);
-    }
+    nameWorker(workers, worker, name);
 }
 
-bool listsWorker(const std::vector<int>& workers, int worker)
+/// Returns the first of the workers that hold the most sites, or nullopt if none holds several.
+std::optional<int> workerWithMostSites(const WorkersSpec& workers)
 {
-    return std::ranges::find(workers, worker) != workers.end();
+    std::map<int, int> siteCounts;
+    for (const auto& [site, members] : workers.groups) {
+        for (const int worker : members) {
+            ++siteCounts[worker];
+        }
+    }
+    const auto most = std::ranges::max_element(siteCounts, {}, [](const auto& each) { return each.second; });
+    if (most == siteCounts.end() || most->second < 2) {
+        return std::nullopt;
+    }
+    return most->first;
+}
+
+/// Gives the later half of the sites of \p holder to a new worker.
+void separateSites(Scenario& scenario, int holder)
+{
+    Groups& sites = scenario.workers.groups;
+    std::vector<std::string> moved = sitesOfWorker(scenario.workers, holder);
+    moved.erase(moved.begin(), moved.begin() + std::ssize(moved) / 2);
+    // The new worker follows those of the earlier sites, which restores the order from before the sites were joined.
+    int added = 0;
+    for (std::size_t site = 0; sites[site].first != moved.front(); ++site) {
+        added = std::max(added, std::ranges::max(sites[site].second) + 1);
+    }
+    insertWorker(scenario, added);
+    for (auto& [site, members] : sites) {
+        if (contains(moved, site)) {
+            std::ranges::replace(members, holder, added);
+        }
+    }
+    nameWorkerAfterItsSites(scenario.workers, holder);
+    nameWorkerAfterItsSites(scenario.workers, added);
 }
 
 /// Returns the number of workers on the same side of \p partition as \p worker, out of \p count.
@@ -51,7 +136,7 @@ int sideSize(const Fault& partition, int worker, int count)
 {
     int unlisted = count;
     for (const std::vector<int>& side : partition.groups) {
-        if (listsWorker(side, worker)) {
+        if (contains(side, worker)) {
             return int(side.size());
         }
         unlisted -= int(side.size());
@@ -59,25 +144,68 @@ int sideSize(const Fault& partition, int worker, int count)
     return unlisted;
 }
 
+/// Returns true if a fault names \p worker, or if it has a speed or label noise of its own.
+bool isSingledOut(const Scenario& scenario, int worker)
+{
+    const std::vector<double>& speeds = scenario.workers.speed;
+    const bool hasOwnSpeed = !speeds.empty() && std::ranges::count(speeds, speeds[std::size_t(worker)]) == 1;
+    const auto namesWorker = [worker](const Fault& fault) {
+        return contains(fault.workers, worker) || fault.from == worker || fault.to == worker;
+    };
+    return hasOwnSpeed || scenario.dataset.labelNoiseByWorker.contains(worker) ||
+           std::ranges::any_of(scenario.faults, namesWorker);
+}
+
 /// Returns a sort key that is larger for a worker whose removal changes the scenario less. In this order, it matters
-/// that no site becomes empty, that no fault loses its worker, that the site is large, and that the partition side is.
+/// that no site loses its last worker, that the worker is not singled out, that it holds few sites, that its site is
+/// large, and that its partition side is.
 auto dispensability(const Scenario& scenario, int worker, int count)
 {
+    bool isLastOfSite = false;
+    int heldSites = 0;
     std::size_t siteSize = 0;
     for (const auto& [name, members] : scenario.workers.groups) {
-        if (listsWorker(members, worker)) {
+        if (contains(members, worker)) {
+            isLastOfSite = isLastOfSite || members.size() == 1;
             siteSize = members.size();
+            ++heldSites;
         }
     }
     int smallestSide = count;
-    bool isNamedByFault = false;
     for (const Fault& fault : scenario.faults) {
         smallestSide = std::min(smallestSide, sideSize(fault, worker, count));
-        if (listsWorker(fault.workers, worker) || fault.from == worker || fault.to == worker) {
-            isNamedByFault = true;
+    }
+    const int furtherSites = std::max(0, heldSites - 1);
+    return std::tuple(!isLastOfSite, !isSingledOut(scenario, worker), -furtherSites, siteSize, smallestSide);
+}
+
+/// Returns the most dispensable of the \p count workers, apart from \p excluded. Of equally dispensable ones, it is the
+/// last, so that the fewest are renumbered.
+int mostDispensableWorker(const Scenario& scenario, int count, std::optional<int> excluded = {})
+{
+    std::vector<int> candidates;
+    for (int worker = count - 1; worker >= 0; --worker) {
+        if (worker != excluded) {
+            candidates.push_back(worker);
         }
     }
-    return std::tuple(siteSize != 1, !isNamedByFault, siteSize, smallestSide);
+    return std::ranges::max(candidates, {}, [&](int worker) { return dispensability(scenario, worker, count); });
+}
+
+/// Gives the sites that have no other worker than \p leaving to another of the \p count workers.
+void handOverSites(Scenario& scenario, int leaving, int count)
+{
+    const auto isOnlyAtLeaving = [leaving](const auto& site) { return site.second == std::vector{leaving}; };
+    if (std::ranges::none_of(scenario.workers.groups, isOnlyAtLeaving)) {
+        return;
+    }
+    const int heir = mostDispensableWorker(scenario, count, leaving);
+    for (auto& site : scenario.workers.groups) {
+        if (isOnlyAtLeaving(site)) {
+            site.second = {heir};
+        }
+    }
+    nameWorkerAfterItsSites(scenario.workers, heir);
 }
 
 /// Removes the element of \p worker from a list that is empty or has one element per worker.
@@ -91,74 +219,44 @@ void eraseElementOf(std::vector<T>& perWorker, int worker)
 
 void removeWorker(Scenario& scenario, int removed)
 {
-    const auto renumbered = [removed](int worker) { return worker > removed ? worker - 1 : worker; };
-    const auto removeFrom = [&](std::vector<int>& workers) {
-        std::erase(workers, removed);
-        std::ranges::transform(workers, workers.begin(), renumbered);
-    };
     eraseElementOf(scenario.workers.names, removed);
     eraseElementOf(scenario.workers.speed, removed);
     eraseElementOf(scenario.startValues, removed);
+    scenario.dataset.labelNoiseByWorker.erase(removed);
     for (auto& [name, members] : scenario.workers.groups) {
-        removeFrom(members);
+        std::erase(members, removed);
     }
-
-    std::map<int, double> labelNoise;
-    for (const auto& [worker, share] : scenario.dataset.labelNoiseByWorker) {
-        if (worker != removed) {
-            labelNoise[renumbered(worker)] = share;
-        }
-    }
-    scenario.dataset.labelNoiseByWorker = std::move(labelNoise);
-
     // A fault goes with its only worker, because an empty list can mean all workers.
     std::erase_if(scenario.faults, [removed](const Fault& fault) {
-        return fault.workers == std::vector{removed} || fault.from == removed || fault.to == removed;
+        const std::vector<int> alone{removed};
+        const bool isOnlySide = fault.groups.size() == 1 && fault.groups.front() == alone;
+        return fault.workers == alone || isOnlySide || fault.from == removed || fault.to == removed;
     });
     for (Fault& fault : scenario.faults) {
-        removeFrom(fault.workers);
-        std::ranges::for_each(fault.groups, removeFrom);
-        fault.from = renumbered(fault.from);
-        fault.to = renumbered(fault.to);
-    }
-}
-
-/// Removes the sites without workers. Their classes go with them, because a site that inherited them would no longer
-/// gain from training with the others.
-void removeEmptySites(Scenario& scenario)
-{
-    for (const auto& site : scenario.workers.groups) {
-        if (site.second.empty()) {
-            std::erase_if(scenario.dataset.partition.classes,
-                          [&site](const auto& held) { return held.first == site.first; });
+        std::erase(fault.workers, removed);
+        for (std::vector<int>& side : fault.groups) {
+            std::erase(side, removed);
         }
+        std::erase(fault.groups, std::vector<int>());
     }
-    std::erase_if(scenario.workers.groups, [](const auto& site) { return site.second.empty(); });
+    shiftWorkerNumbers(scenario, removed + 1, -1);
 }
 
 }  // namespace
 
 void adaptToWorkerCount(Scenario& scenario, int before)
 {
-    for (int worker = before; worker < scenario.workers.count; ++worker) {
-        addWorker(scenario.workers, worker);
-        if (!scenario.startValues.empty()) {
-            scenario.startValues.push_back(0.0);
+    for (int count = before; count < scenario.workers.count; ++count) {
+        if (const std::optional<int> holder = workerWithMostSites(scenario.workers)) {
+            separateSites(scenario, *holder);
+        } else {
+            appendWorker(scenario, count);
         }
     }
     for (int count = before; count > scenario.workers.count; --count) {
-        // Of equally dispensable workers, the last one is removed, so that the fewest are renumbered.
-        int chosen = 0;
-        for (int worker = 1; worker < count; ++worker) {
-            if (dispensability(scenario, worker, count) >= dispensability(scenario, chosen, count)) {
-                chosen = worker;
-            }
-        }
-        removeWorker(scenario, chosen);
-    }
-    // Samples that record their site cannot move to another one.
-    if (scenario.dataset.partition.kind != PartitionKind::sites) {
-        removeEmptySites(scenario);
+        const int leaving = mostDispensableWorker(scenario, count);
+        handOverSites(scenario, leaving, count);
+        removeWorker(scenario, leaving);
     }
 }
 

@@ -7,10 +7,14 @@
 namespace gossip::scenario {
 
 /// Adapts what \p scenario says about single workers after `workers.count` has changed from \p before, so that it
-/// remains the same experiment. New workers join the smallest site. Workers are removed from the largest site and the
-/// largest side of a network partition, those that a fault names go last, and the remaining ones are renumbered.
-/// A site that loses its last worker is removed with its classes. The result may be invalid, for example if the
-/// data are divided by site and there are fewer workers than sites.
+/// remains the same experiment on the same data. No site is ever removed.
+///
+/// Workers are removed from the largest site and the largest side of a network partition, and the remaining ones are
+/// renumbered. Those that a fault, a speed or label noise singles out go last. When every site is down to one worker,
+/// the sites of a removed worker pass to another one, which is then named after all that it holds, such as "B+C".
+/// New workers first separate such sites again, and then join the smallest site.
+///
+/// The topology is left alone, so the result is invalid if that needs another count, as a torus may.
 void adaptToWorkerCount(Scenario& scenario, int before);
 
 }  // namespace gossip::scenario

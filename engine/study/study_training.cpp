@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/study_training.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/run/run.h"
@@ -16,8 +17,8 @@ namespace gossip {
 
 namespace {
 
-/// Replaces each group of workers by one worker, so that training alone gives one model per site.
-void mergeWorkersOfEachSite(Scenario& scenario)
+/// Gives each site exactly one worker of its own, so that training alone gives one model per site.
+void useOneWorkerPerSite(Scenario& scenario)
 {
     const std::vector<int> siteOfWorker = scenario.groupOfWorker();
     WorkersSpec& workers = scenario.workers;
@@ -25,8 +26,8 @@ void mergeWorkersOfEachSite(Scenario& scenario)
     if (workers.groups.size() < 2 || hasWorkerWithoutSite) {
         return;
     }
-    if (int(workers.groups.size()) < workers.count) {
-        // These settings are about single workers and have no meaning for the merged ones.
+    if (int(workers.groups.size()) < workers.count || hasWorkerWithSeveralSites(workers)) {
+        // These settings are about single workers and have no meaning for the new ones.
         scenario.dataset.labelNoiseByWorker.clear();
         scenario.topology = {};
         scenario.topologyChanges.clear();
@@ -170,7 +171,7 @@ Scenario studyScenario(Scenario scenario)
         scenario.workers.measureStep = false;
     }
     scenario.stop = trainingBudgetOf(scenario);
-    mergeWorkersOfEachSite(scenario);
+    useOneWorkerPerSite(scenario);
     for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
         scenario.workers.names.push_back(std::to_string(site + 1));
     }

@@ -1405,10 +1405,6 @@
         <translation>費用の前提は、月間の検査数%1個、不良率%2%、見逃し1件あたり%3%5、過検出1件あたり%4%5です。</translation>
     </message>
     <message>
-        <source>The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7.</source>
-        <translation>各拠点に属するPCを、0から始まる番号で指定します。例：A: 0-3; B: 4-7</translation>
-    </message>
-    <message>
         <source>One name per worker, separated by commas. Empty: workers are numbered.</source>
         <translation>PCごとの名前をカンマ区切りで入力します。空欄：番号を使います。</translation>
     </message>
@@ -1835,18 +1831,6 @@
     <message>
         <source>workers.groups: site &quot;%2&quot; has %1 training samples but no workers; partition kind sites requires workers for every site</source>
         <translation>workers.groups：拠点「%2」には学習データが%1件ありますが、PCが割り当てられていません。配分方法がsitesの場合は、すべての拠点にPCが必要です</translation>
-    </message>
-    <message>
-        <source>%1 training samples are too few for %2 workers; each needs at least one</source>
-        <translation>PC %2台に対して学習データが%1件しかありません。1台につき1件以上必要です</translation>
-    </message>
-    <message>
-        <source>dataset.partition: worker %1 would get no training samples; assign it a class, use more samples (dataset.train_limit), or choose another data distribution</source>
-        <translation>dataset.partition：PC %1に学習データが割り当てられません。クラスを割り当てるか、データ数（dataset.train_limit）を増やすか、別の配分方法を選択してください</translation>
-    </message>
-    <message>
-        <source>No worker is assigned %1, so %2 of %3 training samples are unused.</source>
-        <translation>%1がどのPCにも割り当てられていないため、学習データ%3件のうち%2件は使用されません。</translation>
     </message>
     <message>
         <source>%1 already exists and was not changed. Move it away, or choose another name.</source>
@@ -3083,10 +3067,6 @@
     <message>
         <source>The samples are sorted by class and cut into shards, and each worker gets this many shards.</source>
         <translation>データをクラス順に並べてシャードに分割し、各PCにこの数ずつ割り当てます。</translation>
-    </message>
-    <message>
-        <source>Number of classes in each worker&apos;s training data.</source>
-        <translation>各PCの学習データに含まれるクラスの数です。</translation>
     </message>
     <message>
         <source>Quantity skew</source>
@@ -7954,6 +7934,26 @@
         <source>Trained without faults, and tested on %1 synthetic defects. Real ones are harder, so try your own.</source>
         <translation>障害なしで学習し、合成画像の不良%1件で試した結果です。実際の不良はより難しいため、自社の画像でお試しください。</translation>
     </message>
+    <message>
+        <source>dataset.partition.classes: no site holds class %1 (“%2”), so it would never be trained; add it to a site, or choose another data distribution</source>
+        <translation>dataset.partition.classes：クラス%1「%2」を持つ拠点がないため、このクラスは学習されません。いずれかの拠点に追加するか、別の配分方法を選択してください</translation>
+    </message>
+    <message>
+        <source>%1 training samples are too few for %2 workers; each needs at least one, so use fewer workers</source>
+        <translation>PC %2台に対して学習データが%1件しかありません。1台につき1件以上必要なため、台数を減らしてください</translation>
+    </message>
+    <message>
+        <source>dataset.partition: worker %1 would get no training samples; use fewer workers, or choose another data distribution</source>
+        <translation>dataset.partition：PC %1に学習データが割り当てられません。台数を減らすか、別の配分方法を選択してください</translation>
+    </message>
+    <message>
+        <source>Number of classes in each worker&apos;s training data. Workers get more if a class would otherwise be left out.</source>
+        <translation>各PCの学習データに含まれるクラスの数です。どのPCにも割り当てられないクラスが残る場合は、この数より多くなります。</translation>
+    </message>
+    <message>
+        <source>The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7. A worker that is listed at several sites holds the data of all of them.</source>
+        <translation>各拠点に属するPCを、0から始まる番号で指定します。例：A: 0-3; B: 4-7。複数の拠点に指定したPCは、それらすべてのデータを持ちます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -9143,6 +9143,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Factory %1</source>
         <translation>%1工場</translation>
+    </message>
+    <message>
+        <source>Factories %1</source>
+        <translation>%1工場</translation>
+    </message>
+    <message>
+        <source>Sites %1</source>
+        <translation>拠点%1</translation>
     </message>
 </context>
 <context>

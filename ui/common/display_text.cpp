@@ -2,6 +2,7 @@
 #include "ui/common/display_text.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/cluster_result_text.h"
@@ -206,12 +207,25 @@ QString workerText(const gossip::Scenario& scenario, int worker)
 
 QString workerTitle(const gossip::Scenario& scenario, int worker)
 {
+    // The dataset "surface" has the synthetic inspection images, whose workers stand for factories.
+    const bool hasFactories = scenario.dataset.id == "surface";
+    QStringList sites;
+    for (const std::string& site : gossip::sitesOfWorker(scenario.workers, worker)) {
+        sites << QString::fromStdString(site);
+    }
+    if (sites.size() > 1) {
+        const QString joined = sites.join(QStringLiteral(" + "));
+        const bool areLetters = std::ranges::all_of(sites, [](const QString& site) { return site.size() == 1; });
+        if (!areLetters) {
+            return joined;
+        }
+        return hasFactories ? FormatTr::tr("Factories %1").arg(joined) : FormatTr::tr("Sites %1").arg(joined);
+    }
     const QString name = workerText(scenario, worker);
     if (name.front().isDigit()) {
         return FormatTr::tr("Worker %1").arg(name);
     }
-    // The dataset "surface" has the synthetic inspection images, whose workers stand for factories.
-    const bool isFactoryLetter = name.size() == 1 && scenario.dataset.id == "surface";
+    const bool isFactoryLetter = name.size() == 1 && hasFactories;
     return isFactoryLetter ? FormatTr::tr("Factory %1").arg(name) : name;
 }
 

@@ -14,7 +14,6 @@
 #include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/rule/rule.h"
-#include "engine/learning/data/partition.h"
 #include "engine/remote/mpi/rank_run.h"
 #include "engine/remote/session/run_view.h"
 #include "engine/report/run_result.h"
@@ -62,7 +61,7 @@ struct KeyOption {
 };
 
 constexpr std::array kKeyOptions{
-    KeyOption{"--workers", "workers.count", "N", "Number of workers; sites and faults are adapted to it"},
+    KeyOption{"--workers", "workers.count", "N", "Number of workers; with fewer than sites, a worker holds several"},
     KeyOption{"-p,--probability", "protocol.probability", "P", "Gossip probability per step, from 0 to 1"},
     KeyOption{"--packet-loss", "network.packet_loss", "P", "Fraction of packets lost in one direction, from 0 to 1"},
     KeyOption{"--loss", "network.loss", "P", "Fraction of whole messages that are dropped, from 0 to 1"},
@@ -139,15 +138,8 @@ void printRemedies(FailureKind kind, const Scenario& scenario, const std::string
     }
 }
 
-void printPartitionWarnings(const Scenario& scenario, const Dataset& data)
+void printPartitionWarning(const Scenario& scenario, const Dataset& data)
 {
-    const Result<ClassMatrix> counts = classCounts(scenario, data);
-    if (!counts) {
-        return;
-    }
-    if (const auto warning = unusedClassesWarning(*counts, data.train.labels, data.classNames)) {
-        printDiagnostic("Warning: " + warning->str(), kExitDone);
-    }
     if (const auto warning = report::partitionWarning(scenario, data)) {
         printDiagnostic("Warning: " + warning->str(), kExitDone);
     }
@@ -233,7 +225,7 @@ int followRun(
     const std::function<void(const RunUpdate&)>& onUpdate = [](const RunUpdate&) {})
 {
     if (data) {
-        printPartitionWarnings(run.scenario(), *data);
+        printPartitionWarning(run.scenario(), *data);
     }
     RunProgressPrinter progress(run.scenario(), arguments.quiet);
     RunUpdate update;

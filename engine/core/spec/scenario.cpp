@@ -2,6 +2,7 @@
 #include "engine/core/spec/scenario.h"
 
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/spec/worker_sites.h"
 
 #include <algorithm>
 
@@ -37,7 +38,11 @@ std::string Scenario::workerName(int worker) const
         return "server";
     }
     const bool hasName = worker >= 0 && std::size_t(worker) < workers.names.size();
-    return hasName ? workers.names[std::size_t(worker)] : std::to_string(worker);
+    if (hasName) {
+        return workers.names[std::size_t(worker)];
+    }
+    const std::vector<std::string> sites = sitesOfWorker(workers, worker);
+    return sites.size() > 1 ? nameAfterSites(sites) : std::to_string(worker);
 }
 
 std::string clockName(Clock clock)

@@ -9,6 +9,7 @@
 #include <iterator>
 #include <numbers>
 #include <numeric>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -64,17 +65,28 @@ void distributeEqually(const SampleIndices& images, const std::vector<int>& reci
     }
 }
 
-/// Moves one sample from the largest part (the first, in a tie) to each empty part.
-void fillEmptyParts(WorkerParts& parts)
+/// Gives each of \p workers that has no samples one from the largest of their parts (the first, in a tie), as long as
+/// that has one to spare.
+void fillEmptyParts(WorkerParts& parts, const std::vector<int>& workers)
 {
-    const auto smaller = [](const SampleIndices& a, const SampleIndices& b) { return a.size() < b.size(); };
-    for (SampleIndices& part : parts) {
-        if (part.empty()) {
-            SampleIndices& largest = *std::max_element(parts.begin(), parts.end(), smaller);
-            part.push_back(largest.back());
+    const auto sizeOf = [&parts](int worker) { return parts[std::size_t(worker)].size(); };
+    for (const int worker : workers) {
+        if (sizeOf(worker) > 0) {
+            continue;
+        }
+        SampleIndices& largest = parts[std::size_t(std::ranges::max(workers, {}, sizeOf))];
+        if (largest.size() > 1) {
+            parts[std::size_t(worker)].push_back(largest.back());
             largest.pop_back();
         }
     }
+}
+
+void fillEmptyParts(WorkerParts& parts)
+{
+    std::vector<int> all(parts.size());
+    std::iota(all.begin(), all.end(), 0);
+    fillEmptyParts(parts, all);
 }
 
 /// Returns the logarithm of a Gamma(alpha, 1) sample (Marsaglia and Tsang, "A simple method for generating gamma
@@ -173,7 +185,7 @@ Result<WorkerParts> partitionByShards(int perWorker, std::span<const std::uint16
     return parts;
 }
 
-/// Distributes each class equally among its recipients. Classes without a recipient are left unused.
+/// Distributes each class equally among its recipients. Only a class without samples may have none.
 WorkerParts distributeClasses(const std::vector<SampleIndices>& images, const std::vector<std::vector<int>>& recipients,
                               int workers)
 {
@@ -206,6 +218,14 @@ Result<WorkerParts> partitionByLabels(int perWorker, std::span<const std::uint16
             recipients[order[std::size_t(k)]].push_back(w);
         }
     }
+    // Too few workers get more classes than was asked for, because their number must not change the data.
+    int turn = 0;
+    for (std::vector<int>& ofClass : recipients) {
+        if (ofClass.empty()) {
+            ofClass.push_back(turn % workers);
+            ++turn;
+        }
+    }
     return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
 }
 
@@ -220,7 +240,8 @@ const std::vector<int>* findGroupMembers(const Groups& groups, const std::string
     return nullptr;
 }
 
-/// Returns the workers that hold each class, in ascending order.
+/// Returns the workers that hold each class, in ascending order. A worker is listed once for each of its sites that
+/// holds the class.
 Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario, int classes, int workers)
 {
     std::vector<std::vector<int>> recipients(std::size_t(classes), std::vector<int>{});
@@ -242,9 +263,30 @@ Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario,
     }
     for (std::vector<int>& ofClass : recipients) {
         std::sort(ofClass.begin(), ofClass.end());
-        ofClass.erase(std::unique(ofClass.begin(), ofClass.end()), ofClass.end());
     }
     return recipients;
+}
+
+/// Divides each class among the workers of the sites that hold it.
+Result<WorkerParts> partitionByGroups(const Scenario& scenario, const Dataset& dataset, int workers,
+                                      RandomStream& random)
+{
+    const auto classes = int(dataset.classNames.size());
+    GOSSIP_TRY_ASSIGN(const auto recipients, holdersOfClasses(scenario, classes, workers));
+    const std::vector<SampleIndices> images = indicesByClass(dataset.train.labels, classes, random);
+    for (std::size_t c = 0; c < images.size(); ++c) {
+        if (recipients[c].empty() && !images[c].empty()) {
+            return error(GOSSIP_TEXT("dataset.partition.classes: no site holds class %1 (“%2”), so it would never be "
+                                     "trained; add it to a site, or choose another data distribution"),
+                         {std::to_string(c), dataset.classNames[c]});
+        }
+    }
+    WorkerParts parts = distributeClasses(images, recipients, workers);
+    for (auto [site, members] : scenario.workers.groups) {
+        std::erase_if(members, [workers](int worker) { return worker >= workers; });
+        fillEmptyParts(parts, members);
+    }
+    return parts;
 }
 
 /// The site of each training sample. `names` is empty if the dataset has no site information.
@@ -342,10 +384,8 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dat
         return partitionByLabels(spec.labelsPerWorker, labels, classes, workers, random);
     case PartitionKind::quantity:
         return partitionByQuantity(spec.exponent, labels.size(), workers, random);
-    case PartitionKind::groups: {
-        GOSSIP_TRY_ASSIGN(const auto recipients, holdersOfClasses(scenario, classes, workers));
-        return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
-    }
+    case PartitionKind::groups:
+        return partitionByGroups(scenario, dataset, workers, random);
     case PartitionKind::sites:
         return partitionBySites(scenario.workers.groups, sitesOfTrainingSamples(dataset),
                                 indicesByClass(labels, classes, random), workers);
@@ -363,8 +403,10 @@ Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, 
 {
     const std::span<const std::uint16_t> labels = dataset.train.labels;
     if (labels.size() < std::size_t(workers)) {
-        return error(GOSSIP_TEXT("%1 training samples are too few for %2 workers; each needs at least one"),
-                     {std::to_string(labels.size()), std::to_string(workers)});
+        return error(
+            GOSSIP_TEXT(
+                "%1 training samples are too few for %2 workers; each needs at least one, so use fewer workers"),
+            {std::to_string(labels.size()), std::to_string(workers)});
     }
     if (isCentralized(scenario.protocol)) {
         SampleIndices all(labels.size());
@@ -374,8 +416,8 @@ Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, 
     GOSSIP_TRY_ASSIGN(WorkerParts parts, partitionByKind(scenario, dataset, workers));
     for (std::size_t w = 0; w < parts.size(); ++w) {
         if (parts[w].empty()) {
-            return error(GOSSIP_TEXT("dataset.partition: worker %1 would get no training samples; assign it a class, "
-                                     "use more samples (dataset.train_limit), or choose another data distribution"),
+            return error(GOSSIP_TEXT("dataset.partition: worker %1 would get no training samples; use fewer workers, "
+                                     "or choose another data distribution"),
                          {scenario.workerName(int(w))});
         }
         std::ranges::sort(parts[w]);

@@ -7,15 +7,12 @@
 
 #include <cstdint>
 #include <optional>
-#include <span>
-#include <string>
 #include <vector>
 
 /// Divides the training samples among the workers, and describes the result.
 namespace gossip::data {
 
-/// The indices of each worker's training samples, in ascending order. The parts are disjoint and cover all samples,
-/// except that the partition kinds `groups` and `labels` leave out classes that no worker holds.
+/// The indices of each worker's training samples, in ascending order. The parts are disjoint and cover all samples.
 using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 
 /// Partitions the training set among the workers as the scenario specifies. The result depends only on the seed, the
@@ -26,16 +23,17 @@ using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 ///   without samples takes one from the largest part.
 /// - `shards`: the samples are sorted by class, cut into workers × shards_per_worker shards and assigned at random.
 /// - `labels`: each worker holds labels_per_worker classes. Every class is held equally often (± 1) and is divided
-///   among its holders.
+///   among its holders. If that would leave classes out, the workers take those in turn as well.
 /// - `quantity`: worker k gets a random subset with a size ∝ (k+1)^−exponent, and at least one sample.
-/// - `groups`: each class is divided equally among the workers of all groups that hold it.
+/// - `groups`: each class is divided equally among the workers of all groups that hold it. A worker that is in several
+///   groups gets a share for each. A worker left without samples takes one from the largest part of its group.
 /// - `sites`: the samples of a site are divided equally, class by class, among the workers of the group with the same
 ///   name.
 /// - `regions`: the playground's points are cut into sectors around the origin, with equally many points (± 1). They
 ///   follow each other clockwise from the top, as the workers do on the map.
 ///
 /// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
-/// so could not fill a batch, or if a site has no workers.
+/// so could not fill a batch, if a site has no workers, or if no group holds a class that has samples.
 Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
 
 }  // namespace gossip::data
@@ -50,12 +48,6 @@ using ClassMatrix = std::vector<std::vector<std::uint32_t>>;
 /// partitioned this way, e.g. if a worker would get no sample.
 /// Threading: thread-safe. Takes milliseconds for 60,000 labels.
 Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset);
-
-/// Returns a warning that names the classes that no worker holds, whose training samples are therefore unused. Returns
-/// nullopt if every sample is assigned. Only the partition kinds `groups` and `labels` can leave classes unused.
-/// \param counts  the result of classCounts() for \p labels
-std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
-                                                  std::span<const std::string> classNames);
 
 /// Returns a warning if at least half of the workers together hold less than a tenth of their even share of the
 /// samples. Workers that exchange models all have the same influence, so those few samples outweigh all others.

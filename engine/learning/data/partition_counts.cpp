@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The counts of classes per worker that partition.h declares, and the warnings that follow from them.
+// The counts of classes per worker that partition.h declares, and the warning that follows from them.
 #include "engine/core/text/format.h"
-#include "engine/core/text/string_utils.h"
 #include "engine/learning/data/partition.h"
 
 #include <algorithm>
@@ -20,33 +19,6 @@ Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset
         }
     }
     return counts;
-}
-
-std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
-                                                  std::span<const std::string> classNames)
-{
-    std::vector<std::uint64_t> unused(classNames.size(), 0);
-    for (const std::uint16_t label : labels) {
-        ++unused[label];
-    }
-    for (const std::vector<std::uint32_t>& worker : counts) {
-        for (std::size_t label = 0; label < worker.size(); ++label) {
-            unused[label] -= worker[label];
-        }
-    }
-    std::vector<std::string> names;
-    std::uint64_t unusedTotal = 0;
-    for (std::size_t label = 0; label < unused.size(); ++label) {
-        if (unused[label] > 0) {
-            names.push_back(classNames[label]);
-            unusedTotal += unused[label];
-        }
-    }
-    if (names.empty()) {
-        return std::nullopt;
-    }
-    return LocalizedText{GOSSIP_TEXT("No worker is assigned %1, so %2 of %3 training samples are unused."),
-                         {formatNameList(names), std::to_string(unusedTotal), std::to_string(labels.size())}};
 }
 
 std::optional<LocalizedText> tinyWorkersWarning(const ClassMatrix& counts)

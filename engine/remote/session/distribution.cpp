@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/distribution.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -22,6 +23,9 @@ namespace {
 
 bool hasOneGroupPerNode(const Scenario& scenario, const std::vector<std::string>& nodes)
 {
+    if (hasWorkerWithSeveralSites(scenario.workers)) {
+        return false;  // A worker runs on only one PC.
+    }
     constexpr int kNoGroup = -1;
     const Groups& groups = scenario.workers.groups;
     const std::vector<int> groupOf = scenario.groupOfWorker();

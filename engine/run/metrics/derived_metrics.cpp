@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/metrics/derived_metrics.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -105,7 +106,8 @@ bool isLocalOnly(const Scenario& scenario)
 
 std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
 {
-    if (scenario.workload != Workload::training) {
+    // A worker with several sites can exceed the limit without any communication.
+    if (scenario.workload != Workload::training || hasWorkerWithSeveralSites(scenario.workers)) {
         return std::nullopt;
     }
     const PartitionKind partition = scenario.dataset.partition.kind;

@@ -195,7 +195,9 @@ void addPartitionKeys(const Rows& rows)
             GOSSIP_TEXT("The samples are sorted by class and cut into shards, and each worker gets this many shards."))
         .onlyIf(keyIs("dataset.partition.kind", {"shards"}));
     rows.number("dataset.partition.labels_per_worker", GOSSIP_MEMBER(dataset.partition.labelsPerWorker), 1, 1000)
-        .texts(GOSSIP_TEXT("Classes per worker"), GOSSIP_TEXT("Number of classes in each worker's training data."))
+        .texts(GOSSIP_TEXT("Classes per worker"),
+               GOSSIP_TEXT("Number of classes in each worker's training data. Workers get more if a class would "
+                           "otherwise be left out."))
         .onlyIf(keyIs("dataset.partition.kind", {"labels"}));
     rows.number("dataset.partition.exponent", GOSSIP_MEMBER(dataset.partition.exponent), 0, 10)
         .texts(GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to "

@@ -237,7 +237,8 @@ void addWorkersKeys(const Rows& rows)
     rows.custom("workers.groups", readSites,
                 [](const Scenario& s) { return groupsFormat(indicesFormat(kMaxWorkers)).write(s.workers.groups); })
         .texts(GOSSIP_TEXT("Workers per site"),
-               GOSSIP_TEXT("The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7."))
+               GOSSIP_TEXT("The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7. A worker that is "
+                           "listed at several sites holds the data of all of them."))
         .enteredAs(Entry::groups)
         .followedBy(adaptClassesToSites);
 }

@@ -57,7 +57,6 @@ private Q_SLOTS:
     void aDryRunPrintsTheScenarioFromStandardInput();
     void theMainOptionsWorkOnEveryBundledScenario();
     void thePapersRivalsCommunicateAsOftenAsGossip();
-    void classesWithoutAWorkerAreNamedEvenWhenQuiet();
     void tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet();
     void aDryRunOfAComparisonCountsItsRuns();
     void shortOptionsWorkAndTablesFit();
@@ -150,13 +149,6 @@ void TestCliConventions::thePapersRivalsCommunicateAsOftenAsGossip()
     for (const char* rival : {"easgd", "eamsgd", "downpour", "local-sgd"}) {
         QCOMPARE(parameterOf(rival, "tau") * parameterOf("gosgd", "probability"), 1.0);
     }
-}
-
-void TestCliConventions::classesWithoutAWorkerAreNamedEvenWhenQuiet()
-{
-    const Ended run = command("run small.json -q --workers 2 --set dataset.id=digits --set model.id=softmax"
-                              " --set dataset.partition.kind=labels --set dataset.partition.labels_per_worker=2");
-    QVERIFY2(run.err.contains("Warning: No worker is assigned"), qPrintable(run.err));
 }
 
 void TestCliConventions::tinyWorkersThatOutvoteTheRestAreNamedEvenWhenQuiet()

@@ -74,6 +74,14 @@ private Q_SLOTS:
         QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServerReplica}}, {"B", {2}}, {"C", {3}}}));
     }
 
+    void aWorkerWithTwoSitesRunsOnOnePc()
+    {
+        const Scenario scenario = withSettings({"workers.count=2", R"(workers.groups={"A": [0], "B": [1], "C": [1]})"});
+        const Result<Scenario> sent = makeDistributedScenario(scenario, {"A", "B", "C"});
+        QVERIFY(sent);
+        QCOMPARE(sent->nodes.hosts, (Groups{{"A", {0}}, {"B", {1}}}));
+    }
+
     void noMessageIsDroppedThatIsAwaitedForever()
     {
         const auto isResent = [](std::vector<std::string> settings) {

@@ -70,6 +70,15 @@ private Q_SLOTS:
         QCOMPARE(readSummaryFile(path("resumed"))->summary.beforeLoss->timeS, 30.0);
     }
 
+    void aWorkerWithTwoSitesIsNotCalledOneOfThem()
+    {
+        const char* fault = R"(faults=[{"at_s": 1, "kind": "partition", "groups": [[0], [1]]}])";
+        const auto run = finishedRun({"workers.count=2", fault, "stop.seconds=3"});
+        const std::vector<GroupRow>& islands = run->wait().final.groups;
+        QCOMPARE(islands.at(0).group, std::string("A"));
+        QCOMPARE(islands.at(1).group, std::string("B+C"));
+    }
+
     void aWorkerThatReturnsIsNoLoss()
     {
         const char* fault = R"(faults=[{"at_s": 5, "kind": "crash", "workers": [2], "for_s": 10}])";

@@ -121,8 +121,6 @@ row("speed law", R"({"workers": {"speed": {"kind": "normal", "sigma": 1}}})",
     "workers.speed.kind: \"normal\" is not valid; it must be one of lognormal");
 row("worker of a group", R"({"workers": {"count": 2, "groups": {"A": [0, 2]}}})",
     "workers.groups.A[1]: 2 is out of range; it must be between 0 and 1");
-row("worker of two groups", R"({"workers": {"count": 2, "groups": {"A": [0], "B": [1, 0]}}})",
-    "workers.groups.B: worker 0 is in two groups; each worker can be in only one");
 row("split without groups", R"({"dataset": {"partition": {"kind": "groups"}}})",
     "dataset.partition.kind: \"groups\" requires workers.groups");
 row("group without classes", R"({"workers": {"count": 2, "groups": {"A": [0], "B": [1]}},

@@ -374,13 +374,13 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
     QVERIFY(augment.contrast == 0.25);
     QVERIFY(s.evaluation.metric == Metric::balancedAccuracy);
     QCOMPARE(toJson(parsed(toJson(s))), toJson(s));
-    // Sets one key at a time, as the form does. Removing a worker also removes its label noise.
+    // Sets one key at a time, as the form does. A worker with label noise outlasts the others.
     Scenario changed = s;
     QVERIFY(test::setKey(changed, "training.class_weights", "\"balanced\""));
     QVERIFY(changed.training.classWeights == ClassWeights::balanced);
     QVERIFY(changed.training.classWeightsByName.empty());
     QVERIFY(test::setKey(changed, "workers.count", "3"));
-    QVERIFY(changed.dataset.labelNoiseByWorker.empty());
+    QCOMPARE(changed.dataset.labelNoiseByWorker.size(), s.dataset.labelNoiseByWorker.size());
     QVERIFY(test::setKey(changed, "dataset.label_noise", "0.5"));
     QCOMPARE(fieldValue(changed, "dataset.label_noise"), std::string("0.5"));
 }

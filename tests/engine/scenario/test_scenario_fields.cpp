@@ -181,10 +181,10 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
     QCOMPARE(s.workers.speed.size(), std::size_t(10));
     QVERIFY(test::setKey(s, "workers.count", "5"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2}}, {"B", {3, 4}}}));
-    QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2"}));
+    QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-4"}));  // B-4 is slow.
     QVERIFY(test::setKey(s, "workers.count", "1"));
-    QVERIFY((s.workers.groups == Groups{{"A", {0}}}));
-    QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4}}}));
+    QVERIFY((s.workers.groups == Groups{{"A", {0}}, {"B", {0}}}));
+    QCOMPARE(s.workerName(0), std::string("A+B"));
 }
 
 void TestScenarioFields::faultsSurviveFewerWorkers()

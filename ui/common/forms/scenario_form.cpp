@@ -27,13 +27,13 @@ int knownClassCount(const DatasetSpec& dataset)
     return 2;
 }
 
-/// Puts the first half of the workers into site A, and the rest into site B. A single worker gets only site A.
+/// Puts the first half of the workers into site A, and the rest into site B. A single worker holds both.
 Groups twoSitesOf(int workerCount)
 {
-    Groups sites = {{"A", {}}};
-    if (workerCount > 1) {
-        sites.push_back({"B", {}});
+    if (workerCount == 1) {
+        return {{"A", {0}}, {"B", {0}}};
     }
+    Groups sites = {{"A", {}}, {"B", {}}};
     for (int worker = 0; worker < workerCount; ++worker) {
         sites[std::size_t(2 * worker / workerCount)].second.push_back(worker);
     }

@@ -54,6 +54,22 @@ void drawElided(QPainter& painter, const QRectF& place, int alignment, const QSt
     painter.drawText(place, alignment, painter.fontMetrics().elidedText(text, mode, int(place.width())));
 }
 
+/// Writes \p title, smaller if need be, or else \p name. Eliding "Factories B + C" would leave the name of one factory.
+void paintCardTitle(QPainter& painter, const QRectF& place, const QString& title, const QString& name)
+{
+    constexpr int kFullSize = 13;
+    constexpr int kSmallestSize = 10;
+    for (int size = kFullSize; size >= kSmallestSize; --size) {
+        painter.setFont(unscaledFont(size, true));
+        if (painter.fontMetrics().horizontalAdvance(title) <= place.width()) {
+            painter.drawText(place, Qt::AlignVCenter, title);
+            return;
+        }
+    }
+    painter.setFont(unscaledFont(kFullSize, true));
+    drawElided(painter, place, Qt::AlignVCenter, name, Qt::ElideMiddle);
+}
+
 /// Returns true if one image per class says more about a worker's data than bars do.
 bool suitsClassImages(const Scenario& scenario, const Dataset& dataset)
 {
@@ -400,10 +416,9 @@ void ReplicaPainter::paintImageCard(QPainter& painter, int worker, const Appeara
     painter.setPen(theme().primary);
     painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, appearance.number);
     const double numberWidth = painter.fontMetrics().horizontalAdvance(appearance.number) + 4.0;
-    painter.setFont(unscaledFont(13, true));
     painter.setPen(theme().ink);
-    drawElided(painter, heading.adjusted(0.0, 2.0, -numberWidth, 0.0), Qt::AlignVCenter,
-               RunTexts::replicaTitle(m_scenario, worker));
+    paintCardTitle(painter, heading.adjusted(0.0, 2.0, -numberWidth, 0.0), RunTexts::replicaTitle(m_scenario, worker),
+                   workerText(m_scenario, worker));
     const QString subtitle = appearance.isHealthy() ? m_heldClasses.value(worker) : appearance.fault;
     painter.setFont(unscaledFont(11, !appearance.isHealthy()));
     painter.setPen(appearance.captionColor());

@@ -135,14 +135,15 @@ private Q_SLOTS:
     void dirichletGivesEveryWorkerAnImage();
     void shardsHoldFewClasses();
     void labelsGiveEachWorkerExactlySoManyClassesAndEachClassFairly();
-    void labelsLeaveClassesWithoutHolderOut();
+    void tooFewWorkersGetMoreLabels();
     void quantityFollowsThePowerLaw();
     void groupsHoldOnlyTheirClassesAndShareThemEqually();
     void aClassOfTwoGroupsIsDividedAmongBoth();
-    void aClassOfNoSiteIsUnused();
+    void aClassOfNoSiteIsRefused();
+    void aWorkerWithTwoSitesHasTheSamplesOfBoth();
+    void smallClassesReachEveryWorkerOfTheirSite();
     void everySiteKeepsItsOwnSamplesAndSharesThemEvenly();
     void sitesThatDoNotFitTheDataAreRejected();
-    void unusedClassesAreReported();
     void pooledDataAreOnePart();
     void impossiblePartitionsAreRejected();
 };
@@ -301,7 +302,7 @@ void TestPartition::labelsGiveEachWorkerExactlySoManyClassesAndEachClassFairly()
     }
 }
 
-void TestPartition::labelsLeaveClassesWithoutHolderOut()
+void TestPartition::tooFewWorkersGetMoreLabels()
 {
     const auto labels = unevenLabels();
     Scenario scenario = scenarioWith(PartitionKind::labels, 2, 3);
@@ -310,10 +311,11 @@ void TestPartition::labelsLeaveClassesWithoutHolderOut()
     std::set<int> used;
     for (const auto& part : *parts) {
         for (const int c : classesOf(part, labels)) {
-            QVERIFY(used.insert(c).second);  // 6 slots: no class is shared.
+            QVERIFY(used.insert(c).second);  // No class is shared.
         }
+        QVERIFY(classesOf(part, labels).size() >= 3);
     }
-    QCOMPARE(used.size(), std::size_t(6));
+    QCOMPARE(used.size(), std::size_t(kClasses));
 }
 
 void TestPartition::quantityFollowsThePowerLaw()
@@ -364,18 +366,47 @@ void TestPartition::aClassOfTwoGroupsIsDividedAmongBoth()
     QCOMPARE(counts, std::set<std::size_t>{5});  // 40 images of class 0 among all eight
 }
 
-void TestPartition::aClassOfNoSiteIsUnused()
+void TestPartition::aClassOfNoSiteIsRefused()
 {
-    const auto labels = unevenLabels();
+    std::vector<std::uint16_t> labels = unevenLabels();
     Scenario scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second = {5, 6, 7, 8};
     const auto parts = data::partition(scenario, test::labeledDataset(labels, kClasses), 8);
-    std::size_t used = 0;
-    for (const auto& part : *parts) {
-        QCOMPARE(classCounts(part, labels)[9], std::size_t(0));
-        used += part.size();
+    QVERIFY(!parts);
+    QVERIFY(parts.error().str().starts_with("dataset.partition.classes: no site holds class 9"));
+    std::erase(labels, 9);
+    QVERIFY(data::partition(scenario, test::labeledDataset(labels, kClasses), 8));
+}
+
+void TestPartition::aWorkerWithTwoSitesHasTheSamplesOfBoth()
+{
+    const Dataset dataset = threeOrigins(unevenLabels());
+    for (const PartitionKind kind : {PartitionKind::groups, PartitionKind::sites}) {
+        Scenario scenario = threeSites(kind, 1, 3);
+        scenario.dataset.partition.classes[1].second.push_back(0);
+        scenario.dataset.partition.classes[2].second.push_back(0);
+        const data::WorkerParts apart = *data::partition(scenario, dataset, 3);
+        scenario.workers.count = 2;
+        scenario.workers.groups[2].second = {1};
+        const data::WorkerParts joined = *data::partition(scenario, dataset, 2);
+        std::vector<std::uint32_t> both;
+        std::ranges::merge(apart[1], apart[2], std::back_inserter(both));
+        QCOMPARE(joined[0], apart[0]);
+        QCOMPARE(joined[1], both);
     }
-    QCOMPARE(used, labels.size() - std::size_t(std::count(labels.begin(), labels.end(), 9)));
+}
+
+void TestPartition::smallClassesReachEveryWorkerOfTheirSite()
+{
+    std::vector<std::uint16_t> labels;
+    for (int sample = 0; sample < 70; ++sample) {
+        labels.push_back(std::uint16_t(sample % kClasses));
+    }
+    const auto parts = data::partition(threeSites(PartitionKind::groups, 1, 60), threeOrigins(labels), 60);
+    QVERIFY(parts);
+    for (std::size_t worker = 0; worker < 60; worker += 3) {
+        QVERIFY(*classesOf((*parts)[worker], labels).rbegin() <= 3);
+    }
 }
 
 void TestPartition::everySiteKeepsItsOwnSamplesAndSharesThemEvenly()
@@ -422,24 +453,6 @@ void TestPartition::sitesThatDoNotFitTheDataAreRejected()
     Dataset unknown = dataset;
     unknown.train.groups.clear();
     QVERIFY(failure(scenario, unknown).contains(QStringLiteral("and this data does not")));
-}
-
-void TestPartition::unusedClassesAreReported()
-{
-    const auto labels = unevenLabels();
-    std::vector<std::string> names(kClasses, "class");
-    names[9] = "cat";
-    Scenario scenario = twoSites(1);
-    const auto warningText = [&] {
-        const auto unused =
-            unusedClassesWarning(*gossip::classCounts(scenario, test::labeledDataset(labels, kClasses)), labels, names);
-        return unused ? QString::fromStdString(unused->str()) : QString();
-    };
-    QCOMPARE(warningText(), QString());
-    scenario.dataset.partition.classes[1].second = {5, 6, 7, 8};
-    QCOMPARE(warningText(), QStringLiteral("No worker is assigned \"cat\", so %1 of %2 training samples are unused.")
-                                .arg(std::count(labels.begin(), labels.end(), 9))
-                                .arg(labels.size()));
 }
 
 void TestPartition::pooledDataAreOnePart()

@@ -66,6 +66,9 @@ void TestFindings::theLimitOfOneSiteCountsTestImages()
     auto dataset = std::make_shared<Dataset>();
     dataset->test.labels = {0, 1, 2, 3, 5, 5, 6, 7, 8, 9};  // four of site A's classes, six of site B's
     QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.6);
+    Scenario joined = scenario;
+    joined.workers.groups = {{"A", {0}}, {"B", {0}}};
+    QVERIFY(!singleSiteAccuracyLimit(joined, dataset));
     scenario.dataset.partition.kind = PartitionKind::iid;
     QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
 }
