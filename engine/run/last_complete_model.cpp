@@ -4,43 +4,103 @@
 #include "engine/core/archive.h"
 #include "engine/core/vector_ops.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace gossip {
 
 void LastCompleteModel::update(const GroupSnapshot& snapshot)
 {
+    constexpr std::size_t kMaxPeriods = 8;  // Each takes the memory of a model, and an evaluation at the end.
     if (snapshot.metrics.steps == 0) {
         return;  // A worker that is lost before the first step has taught nothing.
     }
     const auto connected = int(snapshot.largestIsland().size());
     const Lock lock(m_mutex);
-    m_mostConnected = std::max(m_mostConnected, connected);
-    m_kept.lostWorkers = m_mostConnected - connected;
-    if (m_kept.lostWorkers > 0) {
-        return;
+    if (connected < m_periods.back().connected) {
+        m_periods.emplace_back();
     }
+    m_periods.back().connected = connected;
+    // A loss is over when as many workers are connected as before it.
+    const auto present = m_periods.end() - 1;
+    const auto isOver = [connected](const Period& period) { return period.connected <= connected; };
+    m_periods.erase(std::find_if(m_periods.begin(), present, isOver), present);
     if (std::optional<FlatArray> model = snapshot.outputModel()) {
-        m_kept = {.parameters = std::move(*model), .timeS = snapshot.timeS};
+        m_periods.back().timeS = snapshot.timeS;
+        m_periods.back().parameters = std::move(*model);
     }
+    if (m_periods.size() > kMaxPeriods) {
+        dropClosestPeriod();
+    }
+}
+
+/// Drops the past period that ended soonest after the one before it, because their models differ the least.
+void LastCompleteModel::dropClosestPeriod()
+{
+    std::vector<double> gapsS;
+    for (std::size_t i = 1; i + 1 < m_periods.size(); ++i) {
+        gapsS.push_back(m_periods[i].timeS - m_periods[i - 1].timeS);
+    }
+    m_periods.erase(m_periods.begin() + 1 + (std::ranges::min_element(gapsS) - gapsS.begin()));
+}
+
+std::vector<LastCompleteModel::Kept> LastCompleteModel::candidates() const
+{
+    const Lock lock(m_mutex);
+    std::vector<Kept> models;
+    for (const Period& period : m_periods) {
+        const int lostWorkers = period.connected - m_periods.back().connected;
+        if (lostWorkers > 0 && !period.parameters.empty() && allFinite(period.parameters)) {
+            models.push_back({period.parameters, period.timeS, lostWorkers});
+        }
+    }
+    return models;
+}
+
+void LastCompleteModel::choose(std::size_t candidate)
+{
+    m_chosen = candidate;
 }
 
 std::optional<LastCompleteModel::Kept> LastCompleteModel::beforeLoss() const
 {
-    const Lock lock(m_mutex);
-    if (m_kept.lostWorkers == 0 || m_kept.parameters.empty() || !allFinite(m_kept.parameters)) {
+    std::vector<Kept> models = candidates();
+    if (models.empty()) {
         return std::nullopt;
     }
-    return m_kept;
+    return std::move(models[std::min(m_chosen.load(), models.size() - 1)]);
 }
 
 void LastCompleteModel::serialize(Archive& archive, std::size_t flatSize)
 {
+    const auto serializeModel = [&](Period& period) {
+        archive.seconds(period.timeS);
+        if (archive.flag(!period.parameters.empty())) {
+            period.parameters.resize(flatSize);
+            archive.floats(period.parameters);
+        }
+    };
     const Lock lock(m_mutex);
-    archive.bounded(m_mostConnected, 0, archive.replicaCount());
-    archive.bounded(m_kept.lostWorkers, 0, m_mostConnected);
-    archive.seconds(m_kept.timeS);
-    if (archive.flag(!m_kept.parameters.empty())) {
-        m_kept.parameters.resize(flatSize);
-        archive.floats(m_kept.parameters);
+    // Checkpoints of version 3.1 have only the first period, with the number of workers that were lost since.
+    Period& first = m_periods.front();
+    int lostWorkers = first.connected - m_periods.back().connected;
+    archive.bounded(first.connected, 0, archive.replicaCount());
+    archive.bounded(lostWorkers, 0, first.connected);
+    serializeModel(first);
+    if (lostWorkers == 0) {
+        return;
+    }
+    const int stillConnected = first.connected - lostWorkers;
+    if (archive.optionalSection("models after losses")) {
+        auto count = int(m_periods.size());
+        archive.bounded(count, 2, lostWorkers + 1);
+        m_periods.resize(std::size_t(std::max(count, 2)));  // The count is 0 if loading has failed.
+        for (std::size_t i = 1; i < m_periods.size(); ++i) {
+            archive.bounded(m_periods[i].connected, stillConnected, m_periods[i - 1].connected - 1);
+            serializeModel(m_periods[i]);
+        }
+    } else {
+        m_periods.push_back({.connected = stillConnected});
     }
 }
 

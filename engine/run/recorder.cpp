@@ -290,8 +290,8 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
         }
         if (finalOutput) {
             pending.output = planModel(ModelChoice::kOutput, std::move(*finalOutput), pending);
-            if (const auto kept = m_lastComplete.beforeLoss()) {
-                pending.beforeLoss = planModel(ModelChoice::kOutput, kept->parameters, pending);
+            for (LastCompleteModel::Kept& kept : m_lastComplete.candidates()) {
+                pending.beforeLoss.push_back(planModel(ModelChoice::kOutput, std::move(kept.parameters), pending));
             }
         }
         launch(pending.job, evaluationIntervalS(m_scenario, snapshot.metrics, m_lastCostS));
@@ -461,6 +461,23 @@ std::optional<double> Recorder::meanValidationScore(const PendingRecord& pending
     return scores.mean;
 }
 
+/// Keeps the best of the models from before a loss of workers, judged on the validation set if there is one.
+BeforeLoss Recorder::chooseModelBeforeLoss(const PendingRecord& pending)
+{
+    const auto scoreAt = [&](std::size_t index) {
+        return scoreOf(pending.job->result(index), m_scenario.evaluation.metric);
+    };
+    const auto best = std::ranges::max_element(pending.beforeLoss, {}, [&](const PlannedModel& model) {
+        return scoreAt(model.validation.value_or(*model.test));
+    });
+    m_lastComplete.choose(std::size_t(best - pending.beforeLoss.begin()));
+    const LastCompleteModel::Kept kept = *m_lastComplete.beforeLoss();
+    return {.timeS = kept.timeS,
+            .lostWorkers = kept.lostWorkers,
+            .score = scoreAt(*best->test),
+            .finalScore = scoreAt(*pending.output->test)};
+}
+
 /// Enters the results of the finished job of \p pending into its record.
 void Recorder::complete(PendingRecord& pending)
 {
@@ -478,13 +495,8 @@ void Recorder::complete(PendingRecord& pending)
         record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
         record.averagedDecisionMap = job.decisionMap(*pending.output->test);
     }
-    if (pending.beforeLoss) {
-        const LastCompleteModel::Kept kept = *m_lastComplete.beforeLoss();
-        const Metric metric = m_scenario.evaluation.metric;
-        models.beforeLoss = {.timeS = kept.timeS,
-                             .lostWorkers = kept.lostWorkers,
-                             .score = scoreOf(job.result(*pending.beforeLoss->test), metric),
-                             .finalScore = scoreOf(models.output->test, metric)};
+    if (!pending.beforeLoss.empty()) {
+        models.beforeLoss = chooseModelBeforeLoss(pending);
     }
     if (pending.bestCandidate) {
         keepIfBest(job, *pending.bestCandidate);

@@ -108,7 +108,7 @@ private:
         std::vector<PlannedModel> workers;
         std::vector<PlannedModel> watched;  ///< Further workers, whose scores enter only their own rows.
         std::optional<PlannedModel> output;
-        std::optional<PlannedModel> beforeLoss;    ///< Only in the final record.
+        std::vector<PlannedModel> beforeLoss;      ///< Only in the final record; see LastCompleteModel::candidates().
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
 
         [[nodiscard]] bool isFinal() const { return scope == Scope::brief || scope == Scope::whole; }
@@ -137,6 +137,7 @@ private:
     void complete(PendingRecord& pending);
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
     void keepIfBest(const EvaluationJob& job, std::size_t model);
+    BeforeLoss chooseModelBeforeLoss(const PendingRecord& pending);
     void publish(bool wait);
     void write(const Record& record, bool evaluated);
 

@@ -59,6 +59,32 @@ private Q_SLOTS:
         QVERIFY(run->wait().hasWarning(RunWarning::forgetting));
     }
 
+    void ofSeveralLossesTheHarmfulOneCounts_data()
+    {
+        QTest::addColumn<double>("harmlessAtS");
+        QTest::addColumn<int>("lostSince");
+        QTest::newRow("a harmless loss first") << 2.01 << 1;
+        QTest::newRow("a harmless loss last") << 65.01 << 2;
+    }
+    void ofSeveralLossesTheHarmfulOneCounts()
+    {
+        QFETCH(double, harmlessAtS);
+        QFETCH(int, lostSince);
+        // Of four workers, the first and the last are at the same factory.
+        const std::string faults = R"(faults=[{"at_s": 30.01, "kind": "crash", "workers": [2]}, {"at_s": )" +
+                                   std::to_string(harmlessAtS) + R"(, "kind": "crash", "workers": [3]}])";
+        const std::string folder = path(QTest::currentDataTag());
+        const auto run = finishedRun({"workers.count=4", faults});
+        const BeforeLoss loss = run->wait().beforeLoss.value();
+        QCOMPARE(loss.timeS, 30.0);
+        QCOMPARE(loss.lostWorkers, lostSince);
+        QVERIFY(run->wait().hasWarning(RunWarning::forgetting));
+        finishedRun({"workers.count=4", faults, "stop.seconds=68"}, {.folder = folder});
+        const auto resumed = finishedRun({"workers.count=4", faults}, {.folder = folder, .resume = true});
+        QCOMPARE(resumed->wait().beforeLoss.value().timeS, 30.0);
+        QVERIFY(resumed->trainedModel(kBeforeLoss)->parameters == run->trainedModel(kBeforeLoss)->parameters);
+    }
+
     void itSurvivesAResumeAndCanBeExported()
     {
         finishedRun({kCrash}, {.folder = path("whole")});
