@@ -186,6 +186,7 @@ Result<void> completePlan(PlanDraft& draft)
     ComparisonPlan& plan = draft.plan;
     GOSSIP_TRY_ASSIGN(const std::vector<Scenario> scenarios, keepDistinctVariants(draft));
     addVariantsToPlan(draft.variants, plan);
+    makeVariantNamesUnique(plan);
     GOSSIP_TRY(draft.notes.read(draft.file.value("notes", Json::object()), "notes"));
     plan.notes = draft.notes.sentences(plan.protocols);
     GOSSIP_TRY(writeSpecification(draft, !plan.notes.empty()));

@@ -3,11 +3,13 @@
 
 #include "engine/compare/plan/larger_model.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace gossip::compare {
@@ -41,7 +43,41 @@ LocalizedText settingInName(const std::string& protocol, const std::string& key,
     return {"%1 %2", {label, valueLabel(key, json)}};
 }
 
+/// Gives a numbered name to each variant that is called the same as an earlier one. Returns false if there is none.
+bool numberRepeatedNames(ComparisonPlan& plan)
+{
+    constexpr std::size_t kMaxStemLength = 90;  // With its number, it is as long as a name in a comparison file may be.
+    std::vector<std::string> names;
+    std::set<std::string> taken;
+    for (const Variant& variant : plan.variants) {
+        names.push_back(variantName(plan, variant).str());
+        taken.insert({names.back(), variant.name});
+    }
+    std::set<std::string> earlier;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        if (earlier.insert(names[i]).second) {
+            continue;
+        }
+        std::string& name = plan.variants[i].name;
+        int number = 2;
+        do {
+            name = truncateForDisplay(names[i], kMaxStemLength) + " (" + std::to_string(number) + ")";
+            ++number;
+        } while (!taken.insert(name).second);
+    }
+    return earlier.size() < names.size();
+}
+
 }  // namespace
+
+void makeVariantNamesUnique(ComparisonPlan& plan)
+{
+    // A name says only what tells a variant from the others, so renaming one can make two others alike.
+    bool hasRenamed = true;
+    while (hasRenamed) {
+        hasRenamed = numberRepeatedNames(plan);
+    }
+}
 
 LocalizedText variantName(const ComparisonPlan& plan, const Variant& variant)
 {
@@ -58,7 +94,8 @@ LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant,
         name = joinedName(name, variant.name);
     }
     const bool needsProtocol = std::ranges::any_of(plan.variants, [&](const Variant& other) {
-        const bool couldBeConfused = variant.name.empty() || other.name == variant.name;
+        const bool isNamedLikeProtocol = other.name.empty() && variant.name == findProtocol(other.protocol)->label;
+        const bool couldBeConfused = variant.name.empty() || other.name == variant.name || isNamedLikeProtocol;
         return couldBeConfused && other.protocol != variant.protocol;
     });
     if (needsProtocol) {

@@ -8,6 +8,9 @@
 
 namespace gossip::compare {
 
+/// Numbers the variants whose variantName() would otherwise be that of an earlier one, as in "GoSGD (2)".
+void makeVariantNamesUnique(ComparisonPlan& plan);
+
 /// Returns the name of a variant in all results, such as "GoSGD, Latency 20 ms".
 LocalizedText variantName(const ComparisonPlan& plan, const Variant& variant);
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/plan/variant_names.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
@@ -19,6 +20,7 @@ class TestComparisonPlan : public QObject {
 private Q_SLOTS:
     void variantsAreAllCombinationsThatDiffer();
     void listedVariantsKeepTheirNames();
+    void twoVariantsNeverShareAName();
     void everyProtocolGetsItsOwnDelivery();
     void easgdCanBeComparedWithAllProtocols();
     void aSetValueHoldsForAllVariantsEvenIfItIsADefault();
@@ -50,6 +52,26 @@ void TestComparisonPlan::listedVariantsKeepTheirNames()
     QCOMPARE(plan.variants.at(1).name, std::string("server"));
     QCOMPARE(plan.runs.at(1).name, std::string("easgd-1"));
     QCOMPARE(trialScenario(plan, plan.runs[1])->protocol.parameters.at("tau"), 7.0);
+}
+
+void TestComparisonPlan::twoVariantsNeverShareAName()
+{
+    const auto namesOf = [](const std::string& variants) {
+        const ComparisonPlan plan = planOf(storedPlanJson(planOf(smallComparison(variants)), "/nowhere"));
+        QStringList names;
+        for (const auto& variant : plan.variants) {
+            names << QString::fromStdString(compare::variantName(plan, variant).str());
+        }
+        return names.join("; ");
+    };
+    QCOMPARE(namesOf(R"("variants": [{"set": {"protocol.id": "gosgd"}},
+                                     {"name": "GoSGD", "set": {"protocol.id": "rule"}}])"),
+             "GoSGD; GoSGD, Your rule");
+    QCOMPARE(namesOf(R"("variants": [{"set": {"protocol.id": "gosgd"}},
+                                     {"name": "GoSGD", "set": {"protocol.id": "gosgd", "training.batch": 3}}])"),
+             "GoSGD; GoSGD (2)");
+    const QStringList rounded = namesOf(R"("vary": {"protocol.probability": [0.100001, 0.100002, 1]})").split("; ");
+    QCOMPARE(QSet(rounded.begin(), rounded.end()).size(), 3);
 }
 
 void TestComparisonPlan::everyProtocolGetsItsOwnDelivery()
