@@ -8,6 +8,7 @@
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
 #include "engine/scenario/keys/keys.h"
 #include "engine/scenario/parser.h"
 
@@ -71,11 +72,28 @@ const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
     return nullptr;
 }
 
+/// Returns the reason of \p unmet with the labels that forms show, in place of the spelling in a file.
+LocalizedText reasonWithLabels(const scenario::Requirement& unmet, const Scenario& scenario)
+{
+    if (unmet.key.empty()) {
+        return unmet.reason;
+    }
+    LocalizedText values = valueLabel(unmet.key, unmet.values.front());
+    for (std::size_t i = 1; i < unmet.values.size(); ++i) {
+        values = {GOSSIP_TEXT("%1 or %2"), {values, valueLabel(unmet.key, unmet.values[i])}};
+    }
+    return {GOSSIP_TEXT("It applies only if “%1” is %2."), {settingLabel(scenario.protocol.id, unmet.key), values}};
+}
+
 }  // namespace
 
 bool hasEffect(const Scenario& scenario, std::string_view path)
 {
-    return !whyNoEffect(scenario, path);
+    const Key* key = scenario::findKey(path, scenario);
+    if (key == nullptr) {
+        return !path.starts_with("protocol.");
+    }
+    return key->unmetIn(scenario) == nullptr;
 }
 
 std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_view path)
@@ -88,7 +106,7 @@ std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_v
         return std::nullopt;
     }
     if (const scenario::Requirement* unmet = key->unmetIn(scenario)) {
-        return unmet->reason;
+        return reasonWithLabels(*unmet, scenario);
     }
     return std::nullopt;
 }

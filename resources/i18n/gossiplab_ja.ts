@@ -3081,10 +3081,6 @@
         <translation>初期値</translation>
     </message>
     <message>
-        <source>Initial values for averaging: random, spike (the first worker has 100 and all others 0), camps (two clusters, at 0 and 100) or ramp (evenly spaced from 0 to 100). A scenario file can also list one value per worker.</source>
-        <translation>平均化で各PCが最初に持つ値です。「スパイク」は1台目のみ100でほかは0、「2グループ」は半数が0で残りが100、「等間隔」は0から100までの等間隔です。シナリオファイルではPCごとの値も指定できます。</translation>
-    </message>
-    <message>
         <source>Version of the scenario format. This program reads version 1.</source>
         <translation>シナリオ形式のバージョンです。本ソフトはバージョン1に対応しています。</translation>
     </message>
@@ -3173,24 +3169,12 @@
         <translation>カラーモード</translation>
     </message>
     <message>
-        <source>Whether your images are loaded in grayscale or color. auto uses color if any image has color.</source>
-        <translation>画像をグレースケールとカラーのどちらで読み込むかを指定します。「自動判別」では、カラー画像が1枚でもあればカラーになります。</translation>
-    </message>
-    <message>
         <source>Resize mode</source>
         <translation>リサイズ方法</translation>
     </message>
     <message>
-        <source>How images with a different aspect ratio are resized: padded (pad), stretched (stretch) or cropped (cut).</source>
-        <translation>縦横比が異なる画像の扱いです。余白の追加（pad）、引き伸ばし（stretch）、切り抜き（cut）から選択します。</translation>
-    </message>
-    <message>
         <source>Intensity range</source>
         <translation>輝度範囲</translation>
-    </message>
-    <message>
-        <source>For images with more than 8 bits. auto uses the range found in the dataset, ignoring outliers such as hot pixels; full uses 0 to 65535.</source>
-        <translation>8ビットを超える画像の輝度範囲です。autoはホットピクセルなどの外れ値を除いたデータ全体の範囲、fullは0～65535を使用します。</translation>
     </message>
     <message>
         <source>Class pattern in file names</source>
@@ -3221,24 +3205,12 @@
         <translation>欠損値</translation>
     </message>
     <message>
-        <source>How empty cells in a table are handled: imputed with a typical value of their column (fill), or their rows are dropped (drop).</source>
-        <translation>表の空のセルの扱いです。その列の代表値で補完する（fill）か、行を除外する（drop）かを選択します。</translation>
-    </message>
-    <message>
         <source>Delimiter</source>
         <translation>区切り文字</translation>
     </message>
     <message>
-        <source>The character that separates the cells of a list or table. auto detects it.</source>
-        <translation>リストや表のセルを区切る文字です。通常は自動で判別します。</translation>
-    </message>
-    <message>
         <source>Decimal separator</source>
         <translation>小数点の記号</translation>
-    </message>
-    <message>
-        <source>The decimal separator of the numbers in a table. auto detects it.</source>
-        <translation>表の数値で使われている小数点の記号です。通常は自動で判別します。</translation>
     </message>
     <message>
         <source>Header row</source>
@@ -3405,16 +3377,8 @@
         <translation>クラスの重み</translation>
     </message>
     <message>
-        <source>balanced weights the loss so that rare classes, such as defects among many good parts, count as much as frequent ones. A scenario file can also set weights by class name: {&quot;scratch&quot;: 5}.</source>
-        <translation>「クラス均等」では、不良品などデータの少ないクラスも同等に学習されるよう、損失に重みを付けます。シナリオファイルでは{&quot;傷&quot;: 5}のようにクラス名でも指定できます。</translation>
-    </message>
-    <message>
         <source>Learning rate schedule</source>
         <translation>学習率スケジュール</translation>
-    </message>
-    <message>
-        <source>How the learning rate changes: constant, step (multiplied by a factor at given epochs), cosine or linear (decays to 0), or wsd (constant, then linear decay to 0).</source>
-        <translation>学習率の変化のさせ方です。「ステップ減衰」は指定したエポックで係数を掛けます。「コサイン減衰」と「線形減衰」は0まで徐々に下げ、「終盤のみ減衰」は一定に保ったあと0まで直線的に下げます。</translation>
     </message>
     <message>
         <source>Decay factor</source>
@@ -3487,10 +3451,6 @@
     <message>
         <source>Spreads this fraction of each label over all classes, which reduces overconfidence on small datasets. 0 turns this off.</source>
         <translation>正解ラベルのうちこの割合を全クラスに均等に配分し、データが少ない場合の過信を抑えます。0で無効になります。</translation>
-    </message>
-    <message>
-        <source>shuffle uses each of a worker&apos;s samples equally often. balanced oversamples rare classes, such as defects among many good parts.</source>
-        <translation>「シャッフル」では各データを同じ回数ずつ使用します。「クラス均等」では、不良品などデータの少ないクラスを多めに抽出します。</translation>
     </message>
     <message>
         <source>Size of a square crop, taken at a random position for training and at the center for testing. 0 uses the whole image. Use 28 for EASGD-CNN on CIFAR-10.</source>
@@ -3947,10 +3907,6 @@
     <message>
         <source>The accuracy that time to target is measured against. It counts as reached once two consecutive evaluations meet it, and does not stop the run.</source>
         <translation>目標到達までの時間を測る基準となる正解率です。2回連続の評価で満たすと到達とみなします。到達しても実行は止まりません。</translation>
-    </message>
-    <message>
-        <source>live uses this PC&apos;s real time, and distributed that of several PCs. simulated uses a computed time, which is exactly reproducible and can model more workers than this PC has cores.</source>
-        <translation>実行中の時間の測り方です。実時間は、このPCまたは複数のPCの時計で測ります。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
     </message>
     <message>
         <source>model.backbone: cannot read %1. Use %2 or the path of a safetensors file.</source>
@@ -5617,10 +5573,6 @@
         <translation>%1～%2</translation>
     </message>
     <message>
-        <source>How the gossip probability p adapts. none keeps it fixed. consensus raises it when received models are far from the worker&apos;s own. network matches it to the link capacity. tokens keeps traffic within a budget.</source>
-        <translation>ゴシップ確率pの調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほどpを上げ、「回線の容量」は送信できる量に合わせます。「通信量の上限」は指定した通信量以内に抑えます。</translation>
-    </message>
-    <message>
         <source>Missed defects and false alarms follow from the confusion matrix of the exported model. To choose a threshold, make a study.</source>
         <translation>見逃しと過検出は、エクスポートされるモデルの混同行列から数えています。判定しきい値を決めるには、導入評価を行ってください。</translation>
     </message>
@@ -5749,14 +5701,6 @@
         <translation>%1が次のいずれかの場合にのみ有効です：%2。</translation>
     </message>
     <message>
-        <source>It applies only to your own data (dataset.path).</source>
-        <translation>お手持ちのデータ（dataset.path）を使う場合にのみ有効です。</translation>
-    </message>
-    <message>
-        <source>Your own data (dataset.path) take the place of a built-in dataset.</source>
-        <translation>お手持ちのデータ（dataset.path）が内蔵データセットの代わりに使われます。</translation>
-    </message>
-    <message>
         <source>%1 has no effect. %2 has no such parameter; it is for protocols such as %3.</source>
         <translation>%1は効果がありません。%2にはこのパラメータがありません。%3などのプロトコル用です。</translation>
     </message>
@@ -5803,10 +5747,6 @@
     <message>
         <source>With this protocol, a worker waits only when it rejoins after a crash.</source>
         <translation>このプロトコルでワーカーが待つのは、停止後に復帰するときだけです。</translation>
-    </message>
-    <message>
-        <source>The learning rate never decays, because training.schedule.at_epochs is empty.</source>
-        <translation>training.schedule.at_epochsが空のため、学習率は減衰しません。</translation>
     </message>
     <message>
         <source>yellow</source>
@@ -7954,6 +7894,78 @@
         <source>The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7. A worker that is listed at several sites holds the data of all of them.</source>
         <translation>各拠点に属するPCを、0から始まる番号で指定します。例：A: 0-3; B: 4-7。複数の拠点に指定したPCは、それらすべてのデータを持ちます。</translation>
     </message>
+    <message>
+        <source>How the gossip probability p adapts. By consensus distance, it rises when received models are far from the worker&apos;s own. By network capacity, it matches what the link carries. By traffic budget, it keeps the traffic within a limit.</source>
+        <translation>ゴシップ確率pの調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほどpを上げ、「回線の容量」は送信できる量に合わせます。「通信量の上限」は指定した通信量以内に抑えます。</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1または%2</translation>
+    </message>
+    <message>
+        <source>It applies only if “%1” is %2.</source>
+        <translation>「%1」が%2の場合にのみ有効です。</translation>
+    </message>
+    <message>
+        <source>It applies only to your own data.</source>
+        <translation>お手持ちのデータを使う場合にのみ有効です。</translation>
+    </message>
+    <message>
+        <source>Initial values for averaging: random, a spike (the first worker has 100 and all others 0), two clusters (at 0 and 100) or a ramp (evenly spaced from 0 to 100). A scenario file can also list one value per worker.</source>
+        <translation>平均化で各PCが最初に持つ値です。「スパイク」は1台目のみ100でほかは0、「2グループ」は半数が0で残りが100、「等間隔」は0から100までの等間隔です。シナリオファイルではPCごとの値も指定できます。</translation>
+    </message>
+    <message>
+        <source>Your own data take the place of a built-in dataset.</source>
+        <translation>お手持ちのデータが内蔵データセットの代わりに使われます。</translation>
+    </message>
+    <message>
+        <source>Whether your images are loaded in grayscale or color. Auto-detect uses color if any image has color.</source>
+        <translation>画像をグレースケールとカラーのどちらで読み込むかを指定します。「自動判別」では、カラー画像が1枚でもあればカラーになります。</translation>
+    </message>
+    <message>
+        <source>How images with a different aspect ratio are resized: padded, stretched or cropped.</source>
+        <translation>縦横比が異なる画像の扱いです。余白の追加、引き伸ばし、切り抜きから選択します。</translation>
+    </message>
+    <message>
+        <source>For images with more than 8 bits. Auto-detect uses the range found in the dataset, ignoring outliers such as hot pixels. The full range is 0 to 65535.</source>
+        <translation>8ビットを超える画像の輝度範囲です。「自動判別」はホットピクセルなどの外れ値を除いたデータ全体の範囲、「全範囲」は0～65535を使用します。</translation>
+    </message>
+    <message>
+        <source>full range</source>
+        <translation>全範囲</translation>
+    </message>
+    <message>
+        <source>How empty cells in a table are handled: they are imputed with a typical value of their column, or their rows are dropped.</source>
+        <translation>表の空のセルの扱いです。その列の代表値で補完するか、行を除外するかを選択します。</translation>
+    </message>
+    <message>
+        <source>The character that separates the cells of a list or table. Usually it is detected.</source>
+        <translation>リストや表のセルを区切る文字です。通常は自動で判別します。</translation>
+    </message>
+    <message>
+        <source>The decimal separator of the numbers in a table. Usually it is detected.</source>
+        <translation>表の数値で使われている小数点の記号です。通常は自動で判別します。</translation>
+    </message>
+    <message>
+        <source>Real time is that of this PC or of several PCs. Simulated time is computed, so it is exactly reproducible and can model more workers than this PC has cores.</source>
+        <translation>実行中の時間の測り方です。実時間は、このPCまたは複数のPCの時計で測ります。「シミュレーション時間」では結果を完全に再現でき、このPCのコア数を超える台数も試せます。</translation>
+    </message>
+    <message>
+        <source>How the learning rate changes. Step decay multiplies it by a factor at given epochs. Cosine and linear decay lower it to 0. Warmup-stable-decay keeps it constant, and then lowers it linearly to 0.</source>
+        <translation>学習率の変化のさせ方です。「ステップ減衰」は指定したエポックで係数を掛けます。「コサイン減衰」と「線形減衰」は0まで徐々に下げ、「終盤のみ減衰」は一定に保ったあと0まで直線的に下げます。</translation>
+    </message>
+    <message>
+        <source>The learning rate never decays, because no epochs are listed for that.</source>
+        <translation>減衰させるエポックが指定されていないため、学習率は減衰しません。</translation>
+    </message>
+    <message>
+        <source>Shuffling uses each of a worker&apos;s samples equally often. Balanced sampling oversamples rare classes, such as defects among many good parts.</source>
+        <translation>「シャッフル」では各データを同じ回数ずつ使用します。「クラス均等」では、不良品などデータの少ないクラスを多めに抽出します。</translation>
+    </message>
+    <message>
+        <source>Balanced weights make rare classes, such as defects among many good parts, count as much in the loss as frequent ones. A scenario file can also set weights by class name: {&quot;scratch&quot;: 5}.</source>
+        <translation>「クラス均等」では、不良品などデータの少ないクラスも同等に学習されるよう、損失に重みを付けます。シナリオファイルでは{&quot;傷&quot;: 5}のようにクラス名でも指定できます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8925,8 +8937,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>障害%1の種類</translation>
     </message>
     <message>
-        <source>Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault without a duration does not end. Network values are latency_ms, jitter_ms, bandwidth_mbps, packet_loss (0 to 1) and, for dropped messages, loss (0 to 1).</source>
-        <translation>ワーカーは0から始まる番号で「0-3, 5」のように指定します。ネットワーク分断ではグループをセミコロンで区切ります。継続時間のない障害は終了しません。ネットワークの値はlatency_ms、jitter_ms、bandwidth_mbps、packet_loss（0～1）と、メッセージの破棄を表すloss（0～1）です。</translation>
+        <source>Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault without a duration does not end. The network values are Latency and Jitter (ms), Bandwidth (Mbit/s), and Packet loss and Dropped messages (0 to 1), as in “Latency: 50, Packet loss: 0.03”.</source>
+        <translation>ワーカーは0から始まる番号で「0-3, 5」のように指定します。ネットワーク分断ではグループをセミコロンで区切ります。継続時間のない障害は終了しません。ネットワークの値は、遅延とジッター（ms）、帯域幅（Mbit/s）、パケット損失とメッセージの破棄（0～1）で、「遅延：50、パケット損失：0.03」のように指定します。</translation>
     </message>
 </context>
 <context>

@@ -15,7 +15,11 @@ Requirement keyIs(const std::string& path, const std::vector<std::string>& value
     };
     const char* reason = values.size() == 1 ? GOSSIP_TEXT("It applies only if %1 is %2.")
                                             : GOSSIP_TEXT("It applies only if %1 is one of these: %2.");
-    return {holds, {reason, {path, commaSeparated(values)}}};
+    Requirement requirement{.holds = holds, .reason = {reason, {path, commaSeparated(values)}}, .key = path};
+    for (const std::string& value : values) {
+        requirement.values.push_back(Json(value).dump());
+    }
+    return requirement;
 }
 
 Key& Key::texts(const char* label, const char* help, const char* unit)
@@ -166,7 +170,7 @@ Requirement trainsModel()
 Requirement hasUserData()
 {
     return {[](const Scenario& s) { return !s.dataset.path.empty(); },
-            {GOSSIP_TEXT("It applies only to your own data (dataset.path)."), {}}};
+            {GOSSIP_TEXT("It applies only to your own data."), {}}};
 }
 
 Requirement protocolUsesIt(Condition holds, const char* reason)

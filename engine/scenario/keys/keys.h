@@ -29,6 +29,10 @@ struct Requirement {
     Condition holds;
     LocalizedText reason;  ///< A sentence that tells the user why the key has no effect.
     bool isKept = false;   ///< See UnusedSetting::isKept.
+    /// If `reason` says that a key must have one of certain values, these are the key and the values as JSON text. A
+    /// form can then say the same with their labels.
+    std::string key = {};
+    std::vector<std::string> values = {};
 };
 
 /// Requires that the key \p path has one of \p values, which are spelled as in a file.

@@ -280,9 +280,9 @@ void addGeneralKeys(const Rows& rows)
     rows.custom("workload_options.start", readStartValues, writeStartValues)
         .takes(allEnumNames<StartPattern>())
         .texts(GOSSIP_TEXT("Initial values"),
-               GOSSIP_TEXT("Initial values for averaging: random, spike (the first worker has 100 and all others 0), "
-                           "camps (two clusters, at 0 and 100) or ramp (evenly spaced from 0 to 100). A scenario file "
-                           "can also list one value per worker."))
+               GOSSIP_TEXT("Initial values for averaging: random, a spike (the first worker has 100 and all others 0), "
+                           "two clusters (at 0 and 100) or a ramp (evenly spaced from 0 to 100). A scenario file can "
+                           "also list one value per worker."))
         .labels({{"random", GOSSIP_TEXT("random")},
                  {"spike", GOSSIP_TEXT("spike")},
                  {"camps", GOSSIP_TEXT("two clusters")},
@@ -292,9 +292,8 @@ void addGeneralKeys(const Rows& rows)
 
 void addDatasetKeys(const Rows& rows)
 {
-    const Requirement isBuiltIn{
-        [](const Scenario& s) { return s.dataset.path.empty(); },
-        {GOSSIP_TEXT("Your own data (dataset.path) take the place of a built-in dataset."), {}}};
+    const Requirement isBuiltIn{[](const Scenario& s) { return s.dataset.path.empty(); },
+                                {GOSSIP_TEXT("Your own data take the place of a built-in dataset."), {}}};
     rows.text("dataset.id", GOSSIP_MEMBER(dataset.id), 1, 100)
         .texts(GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on."))
         .onlyIf(isBuiltIn)

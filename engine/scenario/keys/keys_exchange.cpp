@@ -259,8 +259,11 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
             const auto isOff = [spec, other = parameter.replacedBy](const Scenario& s) {
                 return !(s.*spec).parameters.contains(other) || (s.*spec).parameters.at(other) == 0.0;
             };
-            key.onlyIf(
-                {isOff, {GOSSIP_TEXT("It applies only if %1 is %2."), {pathTo(section, parameter.replacedBy), "0"}}});
+            const std::string otherPath = pathTo(section, parameter.replacedBy);
+            key.onlyIf({.holds = isOff,
+                        .reason = {GOSSIP_TEXT("It applies only if %1 is %2."), {otherPath, "0"}},
+                        .key = otherPath,
+                        .values = {"0"}});
         }
         if (!parameter.choices.empty()) {
             choicePath = key.info.path;

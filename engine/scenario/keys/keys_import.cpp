@@ -140,23 +140,24 @@ void addImageKeys(const Rows& rows)
 {
     rows.custom("dataset.import.size", readImportSize, writeImportSize);
     rows.choice("dataset.import.color", GOSSIP_MEMBER(dataset.import.color))
-        .texts(GOSSIP_TEXT("Color mode"),
-               GOSSIP_TEXT(
-                   "Whether your images are loaded in grayscale or color. auto uses color if any image has color."))
+        .texts(
+            GOSSIP_TEXT("Color mode"),
+            GOSSIP_TEXT(
+                "Whether your images are loaded in grayscale or color. Auto-detect uses color if any image has color."))
         .labels(
             {{"auto", GOSSIP_TEXT("auto-detect")}, {"gray", GOSSIP_TEXT("grayscale")}, {"rgb", GOSSIP_TEXT("color")}});
     const auto writeCrop = [](const ImageArea& crop) { return Json{crop.left, crop.top, crop.right, crop.bottom}; };
     rows.value("dataset.import.crop", GOSSIP_MEMBER(dataset.import.crop),
                ValueFormat<ImageArea>{readCrop, writeCrop}.omittedAt({}));
     rows.choice("dataset.import.fit", GOSSIP_MEMBER(dataset.import.fit))
-        .texts(GOSSIP_TEXT("Resize mode"), GOSSIP_TEXT("How images with a different aspect ratio are resized: padded "
-                                                       "(pad), stretched (stretch) or cropped (cut)."))
+        .texts(GOSSIP_TEXT("Resize mode"),
+               GOSSIP_TEXT("How images with a different aspect ratio are resized: padded, stretched or cropped."))
         .labels({{"pad", GOSSIP_TEXT("pad")}, {"stretch", GOSSIP_TEXT("stretch")}, {"cut", GOSSIP_TEXT("crop")}});
     rows.choice("dataset.import.range", GOSSIP_MEMBER(dataset.import.range))
         .texts(GOSSIP_TEXT("Intensity range"),
-               GOSSIP_TEXT("For images with more than 8 bits. auto uses the range found in the dataset, ignoring "
-                           "outliers such as hot pixels; full uses 0 to 65535."))
-        .labels({{"auto", GOSSIP_TEXT("auto-detect")}});
+               GOSSIP_TEXT("For images with more than 8 bits. Auto-detect uses the range found in the dataset, "
+                           "ignoring outliers such as hot pixels. The full range is 0 to 65535."))
+        .labels({{"auto", GOSSIP_TEXT("auto-detect")}, {"full", GOSSIP_TEXT("full range")}});
     rows.value("dataset.import.pixel_range", GOSSIP_MEMBER(dataset.import.pixelRange),
                ValueFormat<std::vector<double>>{readPixelRange}.omittedIfEmpty());
 }
@@ -235,8 +236,8 @@ void addFeatureKeys(const Rows& rows)
     rows.value("dataset.import.fill", GOSSIP_MEMBER(dataset.import.fill), fill.omittedIfEmpty());
     rows.choice("dataset.import.missing", GOSSIP_MEMBER(dataset.import.missing))
         .texts(GOSSIP_TEXT("Missing values"),
-               GOSSIP_TEXT("How empty cells in a table are handled: imputed with a typical value of their column "
-                           "(fill), or their rows are dropped (drop)."))
+               GOSSIP_TEXT("How empty cells in a table are handled: they are imputed with a typical value of their "
+                           "column, or their rows are dropped."))
         .labels({{"fill", GOSSIP_TEXT("impute")}, {"drop", GOSSIP_TEXT("drop the row")}});
 }
 
@@ -247,14 +248,14 @@ void addTextFormatKeys(const Rows& rows)
         .labels({{"auto", GOSSIP_TEXT("auto-detect")}});
     rows.choice("dataset.import.separator", GOSSIP_MEMBER(dataset.import.text.separator), {"auto", ",", ";", "tab"})
         .texts(GOSSIP_TEXT("Delimiter"),
-               GOSSIP_TEXT("The character that separates the cells of a list or table. auto detects it."))
+               GOSSIP_TEXT("The character that separates the cells of a list or table. Usually it is detected."))
         .labels({{"auto", GOSSIP_TEXT("auto-detect")},
                  {",", GOSSIP_TEXT(", (comma)")},
                  {";", GOSSIP_TEXT("; (semicolon)")},
                  {"tab", GOSSIP_TEXT("tab")}});
     rows.choice("dataset.import.decimal", GOSSIP_MEMBER(dataset.import.text.decimal), {"auto", ".", ","})
         .texts(GOSSIP_TEXT("Decimal separator"),
-               GOSSIP_TEXT("The decimal separator of the numbers in a table. auto detects it."))
+               GOSSIP_TEXT("The decimal separator of the numbers in a table. Usually it is detected."))
         .labels(
             {{"auto", GOSSIP_TEXT("auto-detect")}, {".", GOSSIP_TEXT(". (period)")}, {",", GOSSIP_TEXT(", (comma)")}});
     rows.number("dataset.import.header_row", GOSSIP_MEMBER(dataset.import.text.headerRow), 1, 1000)

@@ -248,10 +248,9 @@ void addRunKeys(const Rows& rows)
     rows.custom("faults", readFaultSchedule, [](const Scenario& s) { return faultsFormat(s.workers).write(s.faults); })
         .texts(GOSSIP_TEXT("Scheduled faults"));
     rows.choice("clock", GOSSIP_MEMBER(clock))
-        .texts(
-            GOSSIP_TEXT("Clock"),
-            GOSSIP_TEXT("live uses this PC's real time, and distributed that of several PCs. simulated uses a computed "
-                        "time, which is exactly reproducible and can model more workers than this PC has cores."))
+        .texts(GOSSIP_TEXT("Clock"),
+               GOSSIP_TEXT("Real time is that of this PC or of several PCs. Simulated time is computed, so it is "
+                           "exactly reproducible and can model more workers than this PC has cores."))
         .labels({{"live", GOSSIP_TEXT("real time (this PC)")},
                  {"simulated", GOSSIP_TEXT("simulated time")},
                  {"distributed", GOSSIP_TEXT("real time (multiple PCs)")}})

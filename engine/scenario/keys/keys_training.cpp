@@ -94,9 +94,11 @@ void addScheduleKeys(const Rows& rows)
 {
     constexpr std::size_t kMaxDecays = 100;
     rows.choice("training.schedule.kind", GOSSIP_MEMBER(training.schedule.kind))
-        .texts(GOSSIP_TEXT("Learning rate schedule"),
-               GOSSIP_TEXT("How the learning rate changes: constant, step (multiplied by a factor at given epochs), "
-                           "cosine or linear (decays to 0), or wsd (constant, then linear decay to 0)."))
+        .texts(
+            GOSSIP_TEXT("Learning rate schedule"),
+            GOSSIP_TEXT(
+                "How the learning rate changes. Step decay multiplies it by a factor at given epochs. Cosine and "
+                "linear decay lower it to 0. Warmup-stable-decay keeps it constant, and then lowers it linearly to 0."))
         .labels({{"constant", GOSSIP_TEXT("constant")},
                  {"step", GOSSIP_TEXT("step decay")},
                  {"cosine", GOSSIP_TEXT("cosine decay")},
@@ -114,7 +116,7 @@ void addScheduleKeys(const Rows& rows)
             GOSSIP_TEXT("With step decay, the learning rate is multiplied by this factor at each of the given epochs."))
         .onlyIf(keyIs("training.schedule.kind", {"step"}))
         .onlyIf({[](const Scenario& s) { return !s.training.schedule.atEpochs.empty(); },
-                 {GOSSIP_TEXT("The learning rate never decays, because training.schedule.at_epochs is empty."), {}}});
+                 {GOSSIP_TEXT("The learning rate never decays, because no epochs are listed for that."), {}}});
     rows.number("training.schedule.decay_share", GOSSIP_MEMBER(training.schedule.decayShare), 0, 1)
         .texts(GOSSIP_TEXT("Decay fraction"),
                GOSSIP_TEXT(
@@ -189,15 +191,16 @@ void addTrainingKeys(const Rows& rows)
                GOSSIP_TEXT("Spreads this fraction of each label over all classes, which reduces overconfidence on "
                            "small datasets. 0 turns this off."));
     rows.choice("training.sampling", GOSSIP_MEMBER(training.sampling))
-        .texts(GOSSIP_TEXT("Sampling"), GOSSIP_TEXT("shuffle uses each of a worker's samples equally often. balanced "
-                                                    "oversamples rare classes, such as defects among many good parts."))
+        .texts(GOSSIP_TEXT("Sampling"),
+               GOSSIP_TEXT("Shuffling uses each of a worker's samples equally often. Balanced sampling oversamples "
+                           "rare classes, such as defects among many good parts."))
         .labels({{"shuffle", GOSSIP_TEXT("shuffle")}, {"balanced", GOSSIP_TEXT("balanced")}});
     rows.custom("training.class_weights", readClassWeights, writeClassWeights)
         .takes(std::vector<std::string>{kClassWeightsNone, kClassWeightsBalanced})
         .texts(GOSSIP_TEXT("Class weights"),
                GOSSIP_TEXT(
-                   "balanced weights the loss so that rare classes, such as defects among many good parts, count as "
-                   "much as frequent ones. A scenario file can also set weights by class name: {\"scratch\": 5}."))
+                   "Balanced weights make rare classes, such as defects among many good parts, count as much in the "
+                   "loss as frequent ones. A scenario file can also set weights by class name: {\"scratch\": 5}."))
         .labels({{"none", GOSSIP_TEXT("none")}, {"balanced", GOSSIP_TEXT("balanced")}});
     addAugmentationKeys(rows);
     addScheduleKeys(rows);

@@ -61,16 +61,16 @@ private Q_SLOTS:
         QVERIFY(!shows(u"there are 2 names"_s));
     }
 
-    void keysWithoutEffectAreHiddenOrDisabled()
+    void keysWithoutEffectAreHidden()
     {
         QVERIFY(!hasLine(u"Batch size"_s));
         QVERIFY(hasLine(u"Gossip probability"_s));
         QVERIFY(m_lab->settings().setField("protocol.id", "\"isolated\"").isEmpty());
         QVERIFY(!hasLine(u"Gossip probability"_s));
         for (const FieldEditor* row : m_sheet->findChildren<FieldEditor*>()) {
-            QVERIFY(row->isHidden() || row->editor()->isEnabled() == hasEffect(settings(), row->field().path));
+            QVERIFY(row->isHidden() || hasEffect(settings(), row->field().path));
         }
-        QVERIFY(shows(u"This protocol sends no messages."_s));
+        QVERIFY(!hasLine(u"Latency"_s));
         QVERIFY(!m_lab->settings().setField("topology.id", "\"ring\"").isEmpty());
         QVERIFY(m_lab->settings().setField("protocol.id", "\"gosgd\"").isEmpty());
         QVERIFY(!hasLine(u"Links"_s));
@@ -90,6 +90,41 @@ private Q_SLOTS:
         }
         type(u"Search settings"_s, u"zzz"_s);
         QVERIFY(shows(u"No setting"_s));
+    }
+
+    void theSearchReadsValues()
+    {
+        m_lab->load(*ScenarioDocument::parse(R"({"name": "pilot", "dataset": {"id": "digits"}})"));
+        for (const auto& [query, path] : {std::pair("fashion", "dataset.id"), std::pair("pilot", "name")}) {
+            type(u"Search settings"_s, query);
+            QVERIFY2(m_sheet->findChild<FieldEditor*>(path)->isVisible(), query);
+            QVERIFY(!hasLine(u"Seed"_s));
+        }
+    }
+
+    void helpAndReasonsHaveNoRawKeys()
+    {
+        const QRegularExpression rawKey(u"[a-z]_[a-z]|[a-z]{2}\\.[a-z]{2}"_s);
+        QVERIFY(!user::visibleText(*m_sheet).contains(rawKey));
+        for (const Scenario& scenario : {settings(), Scenario()}) {
+            for (const FieldInfo& field : editableFields(scenario)) {
+                const std::string text =
+                    field.help + " " + whyNoEffect(scenario, field.path).value_or(LocalizedText()).str();
+                QVERIFY2(!QString::fromStdString(text).contains(rawKey), text.c_str());
+            }
+        }
+        QCOMPARE(m_lab->settings().whyNoEffect("workers.step_jitter"),
+                 u"It applies only if “Clock” is simulated time."_s);
+    }
+
+    void aNetworkFaultUsesTheNamesOfTheSettings()
+    {
+        QVERIFY(m_lab->settings().setField("faults", R"([{"at_s": 1, "kind": "network", "loss": 0.5}])").isEmpty());
+        const auto& table = user::control<QTableWidget>(*m_sheet, u"Scheduled faults"_s);
+        QCOMPARE(table.item(0, 4)->text(), u"Dropped messages: 0.5"_s);
+        table.item(0, 4)->setText(u"latency: 50, Packet loss: 0.03"_s);
+        QVERIFY(settings().faults.at(0).latencyMs == 50.0);
+        QVERIFY(settings().faults.at(0).packetLoss == 0.03);
     }
 
     void sitesAndTheirClassesCanBeEditedInTurn()

@@ -95,18 +95,14 @@ FieldEditor::FieldEditor(FieldInfo field, FieldLayout fieldLayout, QWidget* pare
       m_field(std::move(field)),
       m_fieldLayout(fieldLayout),
       m_entry(new QWidget(this)),
-      m_error(new QLabel(this)),
-      m_reason(new QLabel(this))
+      m_error(new QLabel(this))
 {
     setObjectName(QString::fromStdString(m_field.path));
     setRole(m_error, "error");
     m_error->setTextFormat(Qt::PlainText);
     m_error->setWordWrap(true);
-    m_reason->setFont(uiFont(12));
-    m_reason->setWordWrap(true);
     makeEditor();
     makeLayout();
-    m_reason->hide();
     setErrorText({});
     fitWidths();
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FieldEditor::fitWidths);
@@ -175,7 +171,6 @@ void FieldEditor::makeLayout()
         help->setWordWrap(true);
         texts->addWidget(help);
     }
-    texts->addWidget(m_reason);
     texts->addWidget(m_error);
 
     const FieldMetrics metrics = fieldMetricsOf(m_fieldLayout);
@@ -255,10 +250,14 @@ bool FieldEditor::hasRejectedText() const
     return m_lineEdit != nullptr && m_lineEdit->isEnabled() && !m_error->isHidden();
 }
 
-void FieldEditor::setUnavailable(const QString& reason)
+QStringList FieldEditor::searchTexts() const
 {
-    m_entry->setEnabled(reason.isEmpty());
-    showTextOrHide(m_reason, reason);
+    QStringList texts{engineText(m_field.label), QString::fromStdString(m_field.path), engineText(m_field.help),
+                      editableTextOf(m_field, m_value)};
+    for (const std::string& choice : m_field.choices) {
+        texts << choiceText(m_field.path, choice) << QString::fromStdString(choice);
+    }
+    return texts;
 }
 
 void FieldEditor::setErrorText(const QString& message)

@@ -34,8 +34,8 @@ public:
     void setValue(const std::string& json);  ///< Displays the value and clears any error.
     void showError(const QString& message);
     [[nodiscard]] bool hasRejectedText() const;  ///< True if the field shows a text that is not its value.
-    /// Disables the input and shows \p reason below it. An empty reason enables it again.
-    void setUnavailable(const QString& reason);
+    /// Returns all by which a search finds the row: its label, key and help, its value, and the values that it offers.
+    [[nodiscard]] QStringList searchTexts() const;
     void commit();  ///< Submits the text that is being typed.
     /// Describes the valid input, such as "a whole number 1–4,096" or "0–100 %".
     [[nodiscard]] static QString rangeText(const FieldInfo& field);
@@ -61,7 +61,6 @@ private:
     QString m_enteredText;  ///< The last text that was processed, so that leaving the field does not submit it again.
     QWidget* m_entry;       ///< Holds the input widget and its unit or browse button.
     QLabel* m_error;
-    QLabel* m_reason;  ///< Says why the field is unavailable.
     // Exactly one of these three input widgets exists, depending on the type of the field.
     QLineEdit* m_lineEdit = nullptr;
     QComboBox* m_choice = nullptr;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/settings/fault_cells.h"
 
+#include "engine/scenario/key_labels.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/forms/value_text.h"
 
+#include <QMap>
 #include <QVariant>
 
 namespace gossip::ui {
@@ -25,6 +28,28 @@ QStringList faultValueKeys(QJsonObject fault)
     return fault.keys();
 }
 
+/// Returns the names under which the column `value` shows the keys for the network. They are those of the settings.
+QMap<QString, QString> faultValueLabels()
+{
+    QMap<QString, QString> labels;
+    for (const std::string key : {"latency_ms", "jitter_ms", "bandwidth_mbps", "packet_loss", "loss"}) {
+        labels.insert(QString::fromStdString(key), engineText(keyLabel("network." + key)));
+    }
+    return labels;
+}
+
+/// Returns the key that has the label \p typed, or else \p typed itself, which may be a key.
+QString faultValueKeyOf(const QString& typed)
+{
+    const QMap<QString, QString> labels = faultValueLabels();
+    for (const auto& [key, label] : labels.asKeyValueRange()) {
+        if (label.compare(typed, Qt::CaseInsensitive) == 0) {
+            return key;
+        }
+    }
+    return typed;
+}
+
 QString faultWorkersText(const QJsonObject& fault)
 {
     const QJsonArray groups = fault.value(kFaultSidesKey).toArray();
@@ -42,7 +67,7 @@ QString faultValuesText(const QJsonObject& fault)
 {
     QStringList entries;
     for (const QString& key : faultValueKeys(fault)) {
-        entries << key + QStringLiteral(": ") + fault.value(key).toVariant().toString();
+        entries << faultValueLabels().value(key, key) + QStringLiteral(": ") + fault.value(key).toVariant().toString();
     }
     return entries.join(QStringLiteral(", "));
 }
@@ -79,7 +104,7 @@ void setFaultValues(QJsonObject& fault, const QString& text)
     }
     // NFKC turns the full-width letters, digits and colons of a Japanese input method into ASCII.
     for (const QString& entry : splitEntries(text.normalized(QString::NormalizationForm_KC))) {
-        const QString key = entry.section(u':', 0, 0).trimmed();
+        const QString key = faultValueKeyOf(entry.section(u':', 0, 0).trimmed());
         const QString value = entry.section(u':', 1).trimmed();
         fault.insert(key, numberOrWord(value));
     }

@@ -79,8 +79,8 @@ FaultTable::FaultTable(QWidget* parent)
 QString FaultTable::helpText()
 {
     return tr("Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault "
-              "without a duration does not end. Network values are latency_ms, jitter_ms, bandwidth_mbps, packet_loss "
-              "(0 to 1) and, for dropped messages, loss (0 to 1).");
+              "without a duration does not end. The network values are Latency and Jitter (ms), Bandwidth (Mbit/s), "
+              "and Packet loss and Dropped messages (0 to 1), as in “Latency: 50, Packet loss: 0.03”.");
 }
 
 void FaultTable::setValue(const std::string& json)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/settings/settings_sheet.h"
 
-#include "engine/scenario/effective_settings.h"
-#include "ui/common/engine_text.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/forms/value_text.h"
@@ -145,25 +143,20 @@ QWidget* SettingsSheet::makeSections()
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 12, 0);
     column->setSpacing(0);
-    const auto add = [&](const QString& title, std::vector<std::string> prefixes,
-                         UnusedKeys unusedKeys = UnusedKeys::omitted) {
+    const auto add = [&](const QString& title, std::vector<std::string> prefixes) {
         auto* heading = new QLabel(title, content);
         heading->setFont(uiFont(15, true));
         heading->setContentsMargins(0, 16, 0, 4);
         auto* rows = new QVBoxLayout;
         column->addLayout(rows);
         rows->addWidget(heading);
-        m_sections.push_back({.heading = heading,
-                              .rows = rows,
-                              .prefixes = std::move(prefixes),
-                              .unusedKeys = unusedKeys,
-                              .editors = {}});
+        m_sections.push_back({.heading = heading, .rows = rows, .prefixes = std::move(prefixes), .editors = {}});
     };
     add(tr("General"), {});
-    add(tr("Workers"), {"workers."}, UnusedKeys::disabled);
-    add(tr("Protocol"), {"protocol."}, UnusedKeys::disabled);
-    add(tr("Topology"), {"topology."}, UnusedKeys::disabled);
-    add(tr("Network"), {"network."}, UnusedKeys::disabled);
+    add(tr("Workers"), {"workers."});
+    add(tr("Protocol"), {"protocol."});
+    add(tr("Topology"), {"topology."});
+    add(tr("Network"), {"network."});
     add(tr("Scheduled faults"), {kScheduledFaultsPath});
     m_sections.back().rows->addWidget(m_faults);
     add(tr("Data distribution"), {"dataset.partition.", "workers.groups"});
@@ -193,15 +186,12 @@ const SettingsSheet::Section& SettingsSheet::sectionOf(const std::string& path) 
     return *best;
 }
 
-/// Returns those of \p all that \p section lists for the current settings.
+/// Returns those of \p all that belong to \p section and affect the next run or its rival.
 std::vector<FieldInfo> SettingsSheet::fieldsOf(const Section& section, const std::vector<FieldInfo>& all) const
 {
     std::vector<FieldInfo> fields;
     for (const FieldInfo& field : all) {
-        if (&sectionOf(field.path) != &section) {
-            continue;
-        }
-        if (section.unusedKeys == UnusedKeys::disabled || hasEffect(m_lab.settings().scenario(), field.path)) {
+        if (&sectionOf(field.path) == &section && m_lab.settings().whyNoEffect(field.path).isEmpty()) {
             fields.push_back(field);
         }
     }
@@ -216,7 +206,6 @@ void SettingsSheet::showSettings()
     for (Section& section : m_sections) {
         updateEditors(section, fieldsOf(section, all));
         for (FieldEditor* editor : section.editors) {
-            editor->setUnavailable(m_lab.settings().whyNoEffect(editor->field().path));
             const std::string json = fieldValue(scenario, editor->field().path);
             if (json != editor->value()) {
                 editor->setValue(json);
@@ -295,9 +284,7 @@ void SettingsSheet::filter()
             hasMatch = hasMatch || isMatch;
         };
         for (FieldEditor* editor : section.editors) {
-            const FieldInfo& field = editor->field();
-            showIfMatching(editor,
-                           {engineText(field.label), QString::fromStdString(field.path), engineText(field.help)});
+            showIfMatching(editor, editor->searchTexts());
         }
         if (&section == &sectionOf(kScheduledFaultsPath)) {
             showIfMatching(m_faults, {QString::fromLatin1(kScheduledFaultsPath), FaultTable::helpText()});

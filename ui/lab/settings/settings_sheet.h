@@ -19,7 +19,7 @@ class FaultTable;
 class FieldEditor;
 class LabSession;
 
-/// "All settings": one searchable sheet with the keys of the Lab's next run. It is generated from
+/// "All settings": one searchable sheet with the keys that affect the Lab's next run. It is generated from
 /// the engine's key table. A valid edit goes to the session at once; an invalid one shows its error and changes
 /// nothing.
 class SettingsSheet : public QDialog {
@@ -33,14 +33,10 @@ public:
     void done(int result) override;
 
 private:
-    /// How a section treats the keys that have no effect with the current settings.
-    enum class UnusedKeys { omitted, disabled };
-
     struct Section {
         QLabel* heading;
         QVBoxLayout* rows;                  ///< Starts with the heading.
         std::vector<std::string> prefixes;  ///< A key belongs to the section with its longest prefix.
-        UnusedKeys unusedKeys;
         std::vector<FieldEditor*> editors;
     };
 

@@ -29,13 +29,13 @@ void AdaptiveProbability::Options::describe(OptionKeys& keys)
 {
     const std::vector<const char*> adaptive = {"consensus", "network", "tokens"};
     keys.add(probability, probabilityKey());
-    keys.add(kind, {.key = "adapt",
-                    .label = GOSSIP_TEXT("Adaptive p"),
-                    .help = GOSSIP_TEXT(
-                        "How the gossip probability p adapts. none keeps it fixed. consensus raises it when received "
-                        "models are far from the worker's own. network matches it to the link capacity. tokens keeps "
-                        "traffic within a budget."),
-                    .choices = {"none", "consensus", "network", "tokens"}});
+    keys.add(kind,
+             {.key = "adapt",
+              .label = GOSSIP_TEXT("Adaptive p"),
+              .help = GOSSIP_TEXT("How the gossip probability p adapts. By consensus distance, it rises when received "
+                                  "models are far from the worker's own. By network capacity, it matches what the link "
+                                  "carries. By traffic budget, it keeps the traffic within a limit."),
+              .choices = {"none", "consensus", "network", "tokens"}});
     keys.add(minimum, {.key = "p_min",
                        .label = GOSSIP_TEXT("Minimum p"),
                        .help = GOSSIP_TEXT("Lower bound of the adaptive gossip probability."),
