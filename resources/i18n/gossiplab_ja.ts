@@ -9862,10 +9862,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>再接続</translation>
     </message>
     <message>
-        <source>To save time, only %1 of the workers are tested.</source>
-        <translation>時間を節約するため、%1台だけを評価しています。</translation>
-    </message>
-    <message>
         <source>The fraction by which each step shrinks the slowest mode of the consensus distance.</source>
         <translation>コンセンサス距離のうち最も減りにくい成分が、1ステップごとに縮む割合です。</translation>
     </message>
@@ -9904,6 +9900,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1: colors are each model’s answers. Drag across a chart to look back.</source>
         <translation>%1：色は各モデルの答えです。グラフをドラッグすると過去に戻れます。</translation>
+    </message>
+    <message>
+        <source>To save time, only %1 are tested. Gray: distance from the mean.</source>
+        <translation>時間の節約のため%1台だけを評価しています。灰色は平均からの距離です。</translation>
     </message>
 </context>
 <context>

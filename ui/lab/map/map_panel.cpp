@@ -150,7 +150,7 @@ QString MapPanel::caption(std::optional<double> momentS) const
         const auto tested =
             std::ranges::count_if(record.workers, [](const WorkerRow& row) { return row.testAccuracy.has_value(); });
         if (tested < record.metrics.workersAlive) {
-            return tr("To save time, only %1 of the workers are tested.").arg(tested);
+            return tr("To save time, only %1 are tested. Gray: distance from the mean.").arg(tested);
         }
     }
     if (m_lab.shownScenario().workload == Workload::averaging) {

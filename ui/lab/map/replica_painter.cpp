@@ -31,7 +31,8 @@ constexpr double kTileNameHeight = 14.0;
 constexpr double kTilesTop = 52.0;
 constexpr std::size_t kTilesPerRow = 3;
 
-constexpr double kDownCardOpacity = 0.25;  // For the contents of the card of a worker that is down.
+constexpr double kFarthestWorkerShade = 0.6;  // The text on a darker circle would be hard to read.
+constexpr double kDownCardOpacity = 0.25;     // For the contents of the card of a worker that is down.
 
 /// Draws a check or a cross on a disk. The shapes differ so that the marks do not depend on color vision.
 void paintCheckOrCross(QPainter& painter, const QPointF& center, bool isRight)
@@ -133,6 +134,17 @@ const WorkerRow* workerRowIn(const std::shared_ptr<const Record>& record, std::s
         return nullptr;
     }
     return &record->workers[worker];
+}
+
+/// Returns \p distance as a share of the largest distance from the mean in \p record.
+double shareOfLargestDistance(double distance, const Record& record)
+{
+    double largest = 0.0;
+    for (const WorkerRow& row : record.workers) {
+        largest = std::max(largest, row.distanceToMean.value_or(0.0));
+    }
+    const double share = distance / largest;
+    return std::isfinite(share) ? share : 0.0;
 }
 
 QString outputModelTitle(const Scenario& scenario, const Record& record)
@@ -295,7 +307,8 @@ void ReplicaPainter::showInitialValue(std::size_t worker, Appearance& appearance
     }
 }
 
-/// Gives \p appearance the worker's score or, in a workload without data, its value and sum-weight.
+/// Gives \p appearance the worker's score or, in a workload without data, its value and sum-weight. A worker that was
+/// left out of the evaluation gets its distance from the mean.
 void ReplicaPainter::showMeasurement(std::size_t worker, const LabMoment& moment, Appearance& appearance) const
 {
     const WorkerRow* scored = workerRowIn(moment.scored, worker);
@@ -311,6 +324,9 @@ void ReplicaPainter::showMeasurement(std::size_t worker, const LabMoment& moment
             const int digits = weight < 0.01 ? 2 : 3;  // Leading zeros take room.
             appearance.weight = numberText(weight, digits);
         }
+    } else if (scored != nullptr && measured != nullptr && measured->distanceToMean) {
+        appearance.distance = numberText(measured->distanceToMean, 2);
+        appearance.distanceShare = shareOfLargestDistance(*measured->distanceToMean, *moment.measured);
     } else if (!moment.measured) {
         showInitialValue(worker, appearance);
     }
@@ -527,7 +543,7 @@ void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double 
         painter.setBrush(circleBrush(place, appearance));
     } else if (isUntestedWorker) {
         painter.setPen(Qt::NoPen);  // An untested worker must not look like an empty gauge.
-        painter.setBrush(theme().grid);
+        painter.setBrush(blendColors(theme().grid, theme().resting, kFarthestWorkerShade * appearance.distanceShare));
     } else {
         painter.setPen(QPen(theme().border, 1.0));
         painter.setBrush(circleBrush(place, appearance));
@@ -551,6 +567,12 @@ void ReplicaPainter::paintCircleText(QPainter& painter, const QRectF& place, boo
                                      const Appearance& appearance) const
 {
     constexpr double kMinDiameterForWeight = 50.0;
+    if (!appearance.distance.isEmpty()) {
+        painter.setFont(unscaledFont(int(place.width() / 3.7)));
+        painter.setPen(theme().ink);
+        painter.drawText(place, Qt::AlignCenter, appearance.distance);
+        return;
+    }
     QString text = appearance.number;
     double fontSize = place.width() / 3.7;
     if (isServer) {

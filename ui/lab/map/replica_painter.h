@@ -56,7 +56,9 @@ private:
         QString fault;      ///< Empty if the replica is healthy.
         QColor faultColor;  ///< For the fault's text and the outline.
         bool isDown = false;
-        QColor fill;  ///< Stands for the value in averaging, and is invalid otherwise.
+        QColor fill;                 ///< Stands for the value in averaging, and is invalid otherwise.
+        QString distance;            ///< The distance from the mean, for a worker that was left out of the evaluation.
+        double distanceShare = 0.0;  ///< That distance as a share of the largest one.
 
         [[nodiscard]] bool isHealthy() const { return fault.isEmpty(); }
         [[nodiscard]] QColor captionColor() const;
