@@ -403,7 +403,8 @@ std::string labelOf(const DatasetSpec& spec)
 
 bool areBuiltInClasses(const std::vector<std::string>& names)
 {
-    return std::ranges::any_of(catalog(), [&names](const auto& set) { return set.classNames == names; });
+    static const std::vector<DatasetInfo> all = catalog();  // It looks for files, whereas the names never change.
+    return std::ranges::any_of(all, [&names](const auto& set) { return set.classNames == names; });
 }
 
 bool isSynthetic(const DatasetSpec& spec)

@@ -7,6 +7,7 @@
 // SCENARIO is a file or the name of a bundled scenario. It runs in real time, without its stop limits. With the
 // protocol RIVAL, it runs as a race.
 
+#include "tests/bench/observer.h"
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/bundled_files.h"
@@ -17,88 +18,20 @@
 #include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
-#include <QElapsedTimer>
 #include <QFileInfo>
-#include <QMouseEvent>
 #include <QScreen>
 #include <QTimer>
 
 #include <algorithm>
-#include <atomic>
 #include <cmath>
 #include <cstdio>
 #include <functional>
 #include <optional>
-#include <thread>
 #include <vector>
 
 using namespace gossip::ui;
 
 namespace {
-
-double quantile(std::vector<double> values, double share)
-{
-    if (values.empty()) {
-        return 0.0;
-    }
-    std::sort(values.begin(), values.end());
-    return values[std::size_t(share * double(values.size() - 1))];
-}
-
-/// Watches one widget's paints and one button's clicks.
-class Observer : public QObject {
-public:
-    Observer(QWidget* painted, QAbstractButton* clicked) : m_painted(painted), m_clicked(clicked)
-    {
-        painted->installEventFilter(this);
-        clicked->installEventFilter(this);
-        m_clock.start();
-    }
-    bool eventFilter(QObject* watched, QEvent* event) override
-    {
-        if (watched == m_painted && event->type() == QEvent::Resize) {
-            isPainted = false;
-        }
-        if (watched == m_painted && event->type() == QEvent::Paint) {
-            frames.push_back(nowMs());
-            isPainted = true;
-        }
-        if (watched == m_clicked && event->type() == QEvent::MouseButtonRelease) {
-            m_released = true;
-        }
-        if (watched == m_clicked && event->type() == QEvent::Paint && m_released) {
-            m_released = false;
-            clickLatenciesMs.push_back(nowMs() - postedMs.load());
-        }
-        return false;
-    }
-    double nowMs() const { return double(m_clock.nsecsElapsed()) * 1e-6; }
-
-    std::atomic<double> postedMs{0.0};
-    std::vector<double> frames;
-    std::vector<double> clickLatenciesMs;
-    bool isPainted = false;  ///< True once the widget has been painted at its current size.
-
-private:
-    QWidget* m_painted;
-    QAbstractButton* m_clicked;
-    QElapsedTimer m_clock;
-    bool m_released = false;
-};
-
-void postClick(QAbstractButton* button, Observer& observer)
-{
-    // Posts the click from another thread, as a display server would, so that a busy event loop delays it.
-    // The mouse is released beside the button, which repaints it but does not trigger it.
-    observer.postedMs = observer.nowMs();
-    for (const auto type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease}) {
-        const bool isPress = type == QEvent::MouseButtonPress;
-        const QPointF position = isPress ? QPointF(button->rect().center()) : QPointF(-1.0, -1.0);
-        QCoreApplication::postEvent(button,
-                                    new QMouseEvent(type, position, button->mapToGlobal(position), Qt::LeftButton,
-                                                    isPress ? Qt::LeftButton : Qt::NoButton, Qt::NoModifier));
-    }
-}
 
 /// Returns the time from \p enlarge until the window is fully painted, or nothing if the window did not grow.
 std::optional<double> paintedAfterMs(const MainWindow& window, const Observer& observer,
@@ -118,12 +51,6 @@ std::optional<double> paintedAfterMs(const MainWindow& window, const Observer& o
         QCoreApplication::processEvents(QEventLoop::AllEvents | QEventLoop::WaitForMoreEvents);
     }
     return observer.nowMs() - beginMs;  // Painting is complete once the event has been processed.
-}
-
-void wait(std::chrono::milliseconds time)
-{
-    QTimer::singleShot(time, Qt::PreciseTimer, qApp, [] { QCoreApplication::exit(); });  // quit() would end the run.
-    QApplication::exec();
 }
 
 /// The number of evaluations received, and their age on arrival.
@@ -157,15 +84,7 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     const gossip::RunStatus& status = window.lab().history().selected()->latest().status;
     const std::uint64_t steps = status.steps;
     const double beginS = status.timeS;
-    {
-        const std::jthread clicker([&](const std::stop_token& stop) {
-            while (!stop.stop_requested()) {
-                postClick(button, observer);
-                std::this_thread::sleep_for(std::chrono::milliseconds(330));
-            }
-        });
-        wait(std::chrono::seconds(seconds));
-    }
+    waitAndClick(std::chrono::seconds(seconds), button, observer);
     QObject::disconnect(watching);
     std::vector<double> gaps;
     for (std::size_t i = 1; i < observer.frames.size(); ++i) {

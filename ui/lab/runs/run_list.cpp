@@ -4,6 +4,7 @@
 #include "ui/common/confirmation.h"
 #include "ui/common/display_text.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/runs/run_check_delegate.h"
 #include "ui/lab/runs/run_table.h"
 #include "ui/lab/session/lab_session.h"
 
@@ -21,7 +22,6 @@ namespace {
 
 constexpr Px kRunRowHeight(23);
 constexpr Px kMaxRunColumnWidth(240);
-constexpr Px kRunSwatchSize(11);
 
 }  // namespace
 
@@ -35,6 +35,7 @@ RunList::RunList(LabSession& lab, QWidget* parent)
     m_sorted->setSortRole(RunTable::kSortRole);
     m_sorted->setDynamicSortFilter(false);  // A row must not move away from under the pointer.
     setModel(m_sorted);
+    setItemDelegateForColumn(0, new RunCheckDelegate(this));
     setAccessibleName(tr("Runs"));
     setShowGrid(false);
     setWordWrap(false);
@@ -104,11 +105,13 @@ void RunList::refresh()
     const QScopedValueRollback refreshing(m_isRefreshing, true);
     m_table->refresh();
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
-    setIconSize(QSize(1, 1) * kRunSwatchSize.rounded());
     horizontalHeader()->setMaximumSectionSize(kMaxRunColumnWidth.rounded());
     setMinimumHeight(horizontalHeader()->sizeHint().height() + 2 * kRunRowHeight.rounded());
     if (state() != EditingState) {
+        // The sort indicator stands above its title, but the header would leave room for one beside every title.
+        horizontalHeader()->setSortIndicatorShown(false);
         resizeColumnsToContents();
+        horizontalHeader()->setSortIndicatorShown(true);
     }
     followSelection();
     viewport()->update();
@@ -189,12 +192,25 @@ void RunList::keyPressEvent(QKeyEvent* event)
     }
 }
 
-/// Two quick clicks on a check box are meant for that box.
+bool RunList::isOnCheckBox(const QPoint& position) const
+{
+    const QModelIndex cell = indexAt(position);
+    return cell.column() == 0 && RunCheckDelegate::isOnCheckBox(visualRect(cell), position);
+}
+
+/// A click on a check box leaves the selection alone.
+void RunList::mousePressEvent(QMouseEvent* event)
+{
+    if (event->button() != Qt::LeftButton || !isOnCheckBox(event->pos())) {
+        return QTableView::mousePressEvent(event);
+    }
+    const LabRunPtr run = runAt(indexAt(event->pos()));
+    m_lab.history().setChecked({run}, !run->isChecked);
+}
+
 void RunList::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    const QModelIndex cell = indexAt(event->pos());
-    const bool isOnCheckBox = cell.column() == 0 && event->pos().x() < visualRect(cell).left() + rowHeight(cell.row());
-    if (cell.isValid() && !isOnCheckBox) {
+    if (indexAt(event->pos()).isValid() && !isOnCheckBox(event->pos())) {
         restoreSettings();
     } else {
         mousePressEvent(event);

@@ -29,12 +29,14 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
 
 private:
     void addActions();
     [[nodiscard]] LabRunPtr runAt(const QModelIndex& index) const;
     [[nodiscard]] std::vector<LabRunPtr> highlightedRuns() const;
+    [[nodiscard]] bool isOnCheckBox(const QPoint& position) const;
     void followSelection();
     void restoreSort();
     void restoreSettings();

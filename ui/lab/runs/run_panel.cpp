@@ -80,6 +80,9 @@ QString RunPanel::sharedSettings() const
     if (runs.size() < m_lab.history().runs().size()) {
         return tr("The same in the %1 runs on these data: %2").arg(QString::number(runs.size()), settings);
     }
+    if (runs.size() == 2) {
+        return tr("The same in both: %1").arg(settings);
+    }
     return tr("The same in all %1 runs: %2").arg(QString::number(runs.size()), settings);
 }
 

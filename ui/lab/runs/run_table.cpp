@@ -249,7 +249,7 @@ QVariant RunTable::nameData(const LabRunPtr& run, int role) const
     case Qt::CheckStateRole:
         return run->isChecked ? Qt::Checked : Qt::Unchecked;
     case Qt::DecorationRole:
-        return run->isChecked && isComparable(run) ? curveColor(run->color) : theme().grid;
+        return run->isChecked && isComparable(run) ? curveColor(run->color) : theme().border;
     default:
         return {};
     }

@@ -57,9 +57,8 @@ QString RunComparison::sharedSettings() const
     QStringList phrases;
     for (const std::string& key : mainSettings()) {
         const auto hasKey = [&key](const LabRunPtr& run) { return run->settings().contains(key); };
-        const auto example = std::ranges::find_if(m_runs, hasKey);
-        if (example != m_runs.end() && std::ranges::count(m_differingKeys, key) == 0) {
-            phrases << phrase(**example, key);
+        if (!m_runs.empty() && std::ranges::all_of(m_runs, hasKey) && std::ranges::count(m_differingKeys, key) == 0) {
+            phrases << phrase(*m_runs.front(), key);
         }
     }
     return joinedDifferences(phrases);
