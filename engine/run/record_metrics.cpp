@@ -96,13 +96,13 @@ void measureConsensus(const std::vector<int>& workers, const std::vector<FlatArr
     }
 }
 
-void summarizeWorkerScores(Record& record)
+void summarizeWorkerScores(Record& record, const WorkerSample& sample)
 {
-    const auto summarize = [&record](const std::vector<int>& workers, Metric metric) {
+    const auto summarize = [&](const std::vector<int>& workers, Metric metric) {
         MeanAndLowest scores;
         for (const int worker : workers) {
             if (const WorkerRow& row = record.workers[std::size_t(worker)]; row.isScored) {
-                scores.add(scoreOf(row, metric));
+                scores.add(scoreOf(row, metric), sample.contains(worker) ? sample.at(worker) : 1.0);
             }
         }
         return scores;
@@ -141,7 +141,7 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
     if (!workers.empty() && int(workers.size()) == record.metrics.workersAlive) {
         measureConsensus(workers, sketches, record);
     }
-    summarizeWorkerScores(record);
+    summarizeWorkerScores(record, {});
 }
 
 double conservedMean(const GroupSnapshot& taken, Scheduler& scheduler)

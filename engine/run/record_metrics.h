@@ -3,6 +3,7 @@
 
 #include "engine/core/aligned.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/worker_sample.h"
 
 #include <algorithm>
 #include <optional>
@@ -16,25 +17,25 @@ struct GroupSnapshot;
 struct RemoteSnapshot;
 struct Scenario;
 
-/// The mean and the minimum of the values that were measured.
+/// The weighted mean and the minimum of the values that were measured.
 class MeanAndLowest {
 public:
-    void add(std::optional<double> value)
+    void add(std::optional<double> value, double weight)
     {
         if (!value) {
             return;
         }
-        ++m_count;
+        m_totalWeight += weight;
         // Unlike a sum divided by the count, the running mean of equal values is exactly that value.
         const double previous = mean.value_or(0.0);
-        mean = previous + (*value - previous) / m_count;
+        mean = previous + (*value - previous) * weight / m_totalWeight;
         lowest = std::min(lowest.value_or(*value), *value);
     }
     std::optional<double> mean;
     std::optional<double> lowest;
 
 private:
-    int m_count = 0;
+    double m_totalWeight = 0.0;
 };
 
 /// Writes the consensus metrics into \p record.
@@ -42,7 +43,8 @@ private:
 void measureConsensus(const std::vector<int>& workers, const std::vector<FlatArray>& models, Record& record);
 
 /// Computes the scores of the whole run and of each island from those of the workers that were evaluated.
-void summarizeWorkerScores(Record& record);
+/// \param sample  Their weights. A worker that it does not list has the weight 1.
+void summarizeWorkerScores(Record& record, const WorkerSample& sample);
 
 /// Fills in the consensus metrics and the scores of a distributed run from what the other nodes have reported.
 void estimateFromSketches(const RemoteSnapshot& remote, Record& record);

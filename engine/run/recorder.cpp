@@ -38,7 +38,7 @@ std::vector<std::uint32_t> examplesOfRun(const RunSetup& setup)
     return exampleSamples(*setup.data->dataset);
 }
 
-/// Returns how many workers an evaluation during the run covers at most.
+/// Returns how many workers an evaluation during the run covers at most, unless there are more sites.
 std::size_t maxScoredWorkersDuringRun(const Scenario& scenario)
 {
     // Every card of the playground and every real PC shows its own score, so more workers are covered there.
@@ -351,22 +351,18 @@ void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pen
     }
 }
 
-/// Plans the evaluation of the live workers or, if they are too many, of evenly spaced honest ones.
+/// Plans the evaluation of the live workers or, if they are too many, of a sample of them.
 void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
     const std::size_t limit = pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : m_maxScoredWorkers;
-    std::vector<std::size_t> candidates;  // Indices into snapshot.living.
-    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
-        if (snapshot.living.size() <= limit || snapshot.rows[std::size_t(snapshot.living[i])].isScored) {
-            candidates.push_back(i);
-        }
-    }
-    const std::size_t count = std::min(candidates.size(), limit);
+    pending.sample = sampleWorkers(snapshot, m_scenario.workers.groups, limit);
     const FlatArray* previous = nullptr;
-    for (std::size_t i = 0; i < count; ++i) {
-        const std::size_t chosen = candidates[i * candidates.size() / count];
-        const int worker = snapshot.living[chosen];
-        const FlatArray& model = snapshot.scoredModels()[chosen];
+    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
+        const int worker = snapshot.living[i];
+        if (!pending.sample.contains(worker)) {
+            continue;
+        }
+        const FlatArray& model = snapshot.scoredModels()[i];
         // The workers of a synchronous protocol hold the same model, which is evaluated only once.
         if (previous != nullptr && model == *previous) {
             PlannedModel same = pending.workers.back();
@@ -385,10 +381,7 @@ void Recorder::planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& 
     const Lock lock(m_watchedMutex);
     for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
         const int worker = snapshot.living[i];
-        if (!m_watchedWorkers.contains(worker)) {
-            continue;
-        }
-        if (std::ranges::find(pending.workers, worker, &PlannedModel::worker) == pending.workers.end()) {
+        if (m_watchedWorkers.contains(worker) && !pending.sample.contains(worker)) {
             pending.watched.push_back(planModel(worker, snapshot.scoredModels()[i], pending));
         }
     }
@@ -437,10 +430,10 @@ std::vector<ScoredModel> Recorder::enterWorkerScores(PendingRecord& pending) con
         ScoredModel& model = models.emplace_back(pending.resultOf(planned));
         model.isScored = record.workers[std::size_t(model.worker)].isScored;
         if (model.isScored) {
-            loss.add(model.test.loss);
+            loss.add(model.test.loss, pending.sample.at(model.worker));
         }
     }
-    summarizeWorkerScores(record);
+    summarizeWorkerScores(record, pending.sample);
     record.metrics.testLoss = loss.mean;
     // The watched workers come after the means, so that looking at a worker does not change the run's results.
     for (const PlannedModel& planned : pending.watched) {
@@ -455,7 +448,8 @@ std::optional<double> Recorder::meanValidationScore(const PendingRecord& pending
     MeanAndLowest scores;
     for (const PlannedModel& planned : pending.workers) {
         if (planned.validation && pending.record.workers[std::size_t(planned.worker)].isScored) {
-            scores.add(scoreOf(pending.job->result(*planned.validation), m_scenario.evaluation.metric));
+            const double score = scoreOf(pending.job->result(*planned.validation), m_scenario.evaluation.metric);
+            scores.add(score, pending.sample.at(planned.worker));
         }
     }
     return scores.mean;

@@ -11,6 +11,7 @@
 #include "engine/run/run_setup.h"
 #include "engine/run/scored_model.h"
 #include "engine/run/update_queue.h"
+#include "engine/run/worker_sample.h"
 
 #include <algorithm>
 #include <atomic>
@@ -89,7 +90,7 @@ private:
     /// Which samples and workers the evaluation of a record covers.
     enum class Scope {
         none,    ///< The record has no evaluation.
-        subset,  ///< During the run: `evaluation.samples` samples, and at most m_maxScoredWorkers workers.
+        subset,  ///< During the run: `evaluation.samples` samples, and a sample of the workers.
         brief,   ///< The final evaluation of a stopped run, which covers the same as `subset`.
         whole    ///< The usual final evaluation, on all samples.
     };
@@ -105,7 +106,8 @@ private:
         Scope scope = Scope::none;
         std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
         bool isComplete = true;              ///< See GroupSnapshot::isComplete.
-        std::vector<PlannedModel> workers;
+        WorkerSample sample;
+        std::vector<PlannedModel> workers;  ///< The models of `sample`.
         std::vector<PlannedModel> watched;  ///< Further workers, whose scores enter only their own rows.
         std::optional<PlannedModel> output;
         std::vector<PlannedModel> beforeLoss;      ///< Only in the final record; see LastCompleteModel::candidates().
@@ -161,7 +163,7 @@ private:
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
     const bool m_testsOnlyAtEnd;           ///< See RunOptions.
-    const std::size_t m_maxScoredWorkers;  ///< The most workers that an evaluation during the run covers.
+    const std::size_t m_maxScoredWorkers;  ///< The limit for sampleWorkers() during the run.
     const int m_mapSide;                   ///< DecisionMap::side, or 0 if the run draws no maps.
     double m_lastValidationScore = 0.0;    ///< The latest validation score of the output model.
     mutable Mutex m_bestMutex;

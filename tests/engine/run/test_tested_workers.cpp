@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
+#include "engine/run/worker_sample.h"
+#include "engine/run/workers/group_view.h"
 #include "tests/support/watched_run.h"
 
 #include <algorithm>
+#include <cmath>
+#include <random>
 #include <string>
 #include <vector>
 
@@ -28,6 +32,28 @@ std::vector<Record> evaluationsOf(Run& run)
     return update.delta.records;
 }
 
+/// Returns \p count live workers of equal speed on one island.
+GroupSnapshot equalWorkers(int count)
+{
+    GroupSnapshot snapshot;
+    for (int worker = 0; worker < count; ++worker) {
+        snapshot.living.push_back(worker);
+        snapshot.rows.emplace_back().worker = worker;
+    }
+    snapshot.islands = {snapshot.living};
+    return snapshot;
+}
+
+/// Returns the sum of the weights that \p workers have in \p sample.
+double weightOf(const std::vector<int>& workers, const WorkerSample& sample)
+{
+    double weight = 0.0;
+    for (const int worker : workers) {
+        weight += sample.contains(worker) ? sample.at(worker) : 0.0;
+    }
+    return weight;
+}
+
 }  // namespace
 
 /// Tests which workers the evaluations of a run cover.
@@ -36,6 +62,13 @@ class TestTestedWorkers : public QObject {
 private Q_SLOTS:
     void aWatchedWorkerIsReportedOnlyInItsOwnRow();
     void theFinalEvaluationOfAStoppedRunIncludesAWatchedWorker();
+    void equalWorkersAreEvenlySpaced();
+    void everySiteCountsInProportion();
+    void alternatingSitesShareTheTestedWorkers();
+    void aWorkerMayBelongToSeveralSites();
+    void workersThatTrainAloneAreStillSampled();
+    void aLoneWorkerIsTestedButCountsOnlyOnce_data();
+    void aLoneWorkerIsTestedButCountsOnlyOnce();
 };
 
 void TestTestedWorkers::aWatchedWorkerIsReportedOnlyInItsOwnRow()
@@ -75,6 +108,92 @@ void TestTestedWorkers::theFinalEvaluationOfAStoppedRunIncludesAWatchedWorker()
     const std::vector<WorkerRow>& rows = run->wait().final.workers;
     QVERIFY(rows[1].testAccuracy == run->evaluate({1}, {.samples = 40})->accuracy);
     QVERIFY(!rows[2].testAccuracy);
+}
+
+void TestTestedWorkers::equalWorkersAreEvenlySpaced()
+{
+    const WorkerSample expected{{0, 1.0}, {2, 1.0}, {5, 1.0}, {7, 1.0}};
+    QVERIFY(sampleWorkers(equalWorkers(10), {}, 4) == expected);
+}
+
+void TestTestedWorkers::everySiteCountsInProportion()
+{
+    std::mt19937 random(1);
+    for (int layout = 0; layout < 200; ++layout) {
+        const int workers = 17 + int(random() % 100);
+        Groups sites(1 + random() % 24);
+        for (int worker = 0; worker < workers; ++worker) {
+            // The lower of two draws makes the sites unequal.
+            const std::size_t site = std::min(random() % sites.size(), random() % sites.size());
+            sites[site].second.push_back(worker);
+        }
+        std::erase_if(sites, [](const auto& site) { return site.second.empty(); });
+        const WorkerSample sample = sampleWorkers(equalWorkers(workers), sites, 16);
+        QCOMPARE(sample.size(), std::max(std::size_t{16}, sites.size()));
+        for (const auto& [name, members] : sites) {
+            const double share = weightOf(members, sample) / double(sample.size());
+            QVERIFY(std::abs(share - double(members.size()) / workers) < 1e-12);
+        }
+    }
+}
+
+void TestTestedWorkers::alternatingSitesShareTheTestedWorkers()
+{
+    Scenario scenario = scenarioFrom(kSixtyFourWorkers);
+    scenario.workers.groups = {{"A", {}}, {"B", {}}};
+    for (int worker = 0; worker < 64; ++worker) {
+        scenario.workers.groups[worker % 4 == 3 ? 1 : 0].second.push_back(worker);
+    }
+    const Record record = evaluationsOf(*startRun(scenario, {})).at(1);
+    const auto isTested = [&](int worker) { return record.workers[std::size_t(worker)].testAccuracy.has_value(); };
+    QCOMPARE(std::ranges::count_if(scenario.workers.groups[0].second, isTested), 12);
+    QCOMPARE(std::ranges::count_if(scenario.workers.groups[1].second, isTested), 4);
+}
+
+void TestTestedWorkers::aWorkerMayBelongToSeveralSites()
+{
+    const WorkerSample sample = sampleWorkers(equalWorkers(40), {{"A", {1, 3}}, {"B", {3}}}, 4);
+    QCOMPARE(sample.size(), std::size_t{4});
+    QVERIFY(sample.contains(3));
+}
+
+void TestTestedWorkers::workersThatTrainAloneAreStillSampled()
+{
+    GroupSnapshot alone = equalWorkers(64);
+    alone.islands.clear();
+    for (const int worker : alone.living) {
+        alone.islands.push_back({worker});
+    }
+    QVERIFY(sampleWorkers(alone, {}, 16) == sampleWorkers(equalWorkers(64), {}, 16));
+}
+
+void TestTestedWorkers::aLoneWorkerIsTestedButCountsOnlyOnce_data()
+{
+    std::string others = "0";
+    for (int worker = 2; worker < 64; ++worker) {
+        others += "," + std::to_string(worker);
+    }
+    const std::string partition = "{\"kind\": \"partition\", \"groups\": [[1], [" + others + "]]}";
+    QTest::addColumn<QString>("fault");
+    QTest::newRow("cut off") << QString::fromStdString(partition);
+    QTest::newRow("straggler") << "{\"kind\": \"slow\", \"workers\": [1], \"factor\": 8}";
+}
+
+void TestTestedWorkers::aLoneWorkerIsTestedButCountsOnlyOnce()
+{
+    QFETCH(QString, fault);
+    const Scenario scenario = scenarioFrom(kSixtyFourWorkers, {"faults=[" + fault.toStdString() + "]"});
+    const Record record = evaluationsOf(*startRun(scenario, {})).at(2);
+    QVERIFY(record.workers[1].testAccuracy);
+    double expected = 0.0;
+    for (const WorkerRow& row : record.workers) {
+        const double represented = row.worker == 1 ? 1.0 : 63.0 / 15.0;
+        expected += row.testAccuracy.value_or(0.0) * represented / 64.0;
+    }
+    QVERIFY(std::abs(*record.metrics.testAccuracy - expected) < 1e-12);
+    for (const GroupRow& island : record.groups) {
+        QVERIFY(island.testAccuracy);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestTestedWorkers)
