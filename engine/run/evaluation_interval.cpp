@@ -13,9 +13,8 @@ namespace {
 
 constexpr double kEvaluationsPerRun = 40.0;
 constexpr double kShortestIntervalS = 0.001;
-/// A live run is evaluated at least this often, unless that takes more than kMaxEvaluationShare of its time.
+/// A live run is evaluated at least this often, if affordableIntervalS() allows it.
 constexpr double kWatchedIntervalS = 1.0;
-constexpr double kMaxEvaluationShare = 0.1;
 
 /// Rounds down to a number such as 0.25 or 60, so that runs of about the same length are evaluated at the same times.
 double roundedDownInterval(double seconds)
@@ -31,6 +30,14 @@ double roundedDownInterval(double seconds)
 }
 
 }  // namespace
+
+double affordableIntervalS(const Scenario& scenario, double costS)
+{
+    if (scenario.clock != Clock::live || scenario.evaluation.everyS > 0.0) {
+        return 0.0;
+    }
+    return costS / kMaxEvaluationShare;
+}
 
 double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, double lastCostS)
 {
@@ -51,9 +58,10 @@ double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, d
         seconds = std::min(seconds, latest.timeS / done / kEvaluationsPerRun);
     }
     if (scenario.clock == Clock::live) {
-        seconds = std::min(seconds, std::max(kWatchedIntervalS, lastCostS / kMaxEvaluationShare));
+        seconds = std::min(seconds, kWatchedIntervalS);
     }
-    return roundedDownInterval(std::max({seconds, scenario.workers.stepMs * 1e-3, kShortestIntervalS}));
+    seconds = roundedDownInterval(std::max({seconds, scenario.workers.stepMs * 1e-3, kShortestIntervalS}));
+    return std::max(seconds, affordableIntervalS(scenario, lastCostS));
 }
 
 }  // namespace gossip

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/recorder.h"
 
+#include "engine/core/platform/system_info.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/larger_model_run.h"
 #include "engine/run/metrics/consensus.h"
@@ -116,8 +117,8 @@ void Recorder::recordStart()
 
 bool Recorder::isEvaluationDue(double nowS) const
 {
-    const bool evaluationRuns = std::any_of(m_pending.begin(), m_pending.end(),
-                                            [](const PendingRecord& p) { return p.job && !p.job->isDone(); });
+    // A finished evaluation counts until it is published, because only then is the break after it known.
+    const bool evaluationRuns = std::ranges::any_of(m_pending, [](const PendingRecord& p) { return p.job != nullptr; });
     // Simulated evaluations must not depend on the speed of the PC. Live ones give way to the training.
     const bool mayEvaluate = m_scheduler.isCallerDriven() || (nowS >= m_cooldownUntilS && !evaluationRuns);
     return m_scheduler.endReason() == EndReason::none && nowS >= m_nextEvaluationS && mayEvaluate;
@@ -258,6 +259,7 @@ GroupSnapshot Recorder::snapshotAt(double nowS)
 void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote,
                           std::optional<FlatArray> finalOutput)
 {
+    const double startedCpuS = platform::threadCpuSeconds();
     const GroupSnapshot snapshot = snapshotAt(nowS);
     PendingRecord pending;
     pending.record.metrics = snapshot.metrics;
@@ -301,6 +303,7 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
     if (mustWait && !m_scheduler.isCallerDriven()) {
         m_updates.onPreview(pending.record);
     }
+    pending.snapshotCpuS = platform::threadCpuSeconds() - startedCpuS;
     m_pending.push_back(std::move(pending));
     m_lastRecordS = nowS;
 }
@@ -543,6 +546,17 @@ bool Recorder::isPastBest() const
     return kept && kept->score > m_lastValidationScore;
 }
 
+/// Delays the next evaluation of a live run according to what the evaluation of \p finished has cost.
+void Recorder::leaveTimeForTraining(const PendingRecord& finished)
+{
+    const double begunS = finished.record.metrics.timeS;
+    m_lastCostS = (finished.snapshotCpuS + finished.job->cpuSeconds()) / m_scheduler.threads();
+    m_nextEvaluationS = std::max(m_nextEvaluationS, begunS + affordableIntervalS(m_scenario, m_lastCostS));
+    // Cool down for as long as the evaluation took, so that not even a short `evaluation.every_s` starves training.
+    const double nowS = m_scheduler.now();
+    m_cooldownUntilS = nowS + (nowS - begunS);
+}
+
 /// Publishes the pending records in order. At an unfinished evaluation, it blocks if \p wait is true, and otherwise
 /// returns.
 void Recorder::publish(bool wait)
@@ -558,9 +572,7 @@ void Recorder::publish(bool wait)
         const bool evaluated = first.job != nullptr;
         if (evaluated) {
             complete(first);
-            // Cool down for as long as the evaluation took, so that evaluations cannot starve training.
-            m_lastCostS = m_scheduler.now() - first.record.metrics.timeS;
-            m_cooldownUntilS = m_scheduler.now() + m_lastCostS;
+            leaveTimeForTraining(first);
         }
         m_lastRecord = std::move(first.record);
         m_consensusRate.add(m_lastRecord->metrics, m_scenario.workers.count);

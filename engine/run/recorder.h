@@ -25,8 +25,8 @@ namespace gossip {
 /// Measures a running worker group. It takes a record every `recording.every_s` and at each evaluation, and publishes
 /// the records in time order to the UpdateQueue and the run folder. On the live clock, evaluations run as jobs
 /// alongside the workers' steps, one at a time, each followed by an equally long break; an evaluation that falls due
-/// meanwhile is skipped. The simulated clock waits for each evaluation. All models of one evaluation are scored on the
-/// same samples.
+/// meanwhile is skipped. By default they also keep within kMaxEvaluationShare of the threads' time. The simulated clock
+/// waits for each evaluation. All models of one evaluation are scored on the same samples.
 ///
 /// Threading: used by the thread that calls Scheduler::advance(), which must call poll() after each advance.
 class Recorder {
@@ -106,6 +106,7 @@ private:
         Scope scope = Scope::none;
         std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
         bool isComplete = true;              ///< See GroupSnapshot::isComplete.
+        double snapshotCpuS = 0.0;           ///< The CPU time that copying, averaging and comparing the models took.
         WorkerSample sample;
         std::vector<PlannedModel> workers;  ///< The models of `sample`.
         std::vector<PlannedModel> watched;  ///< Further workers, whose scores enter only their own rows.
@@ -140,6 +141,7 @@ private:
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
     void keepIfBest(const EvaluationJob& job, std::size_t model);
     BeforeLoss chooseModelBeforeLoss(const PendingRecord& pending);
+    void leaveTimeForTraining(const PendingRecord& finished);
     void publish(bool wait);
     void write(const Record& record, bool evaluated);
 
@@ -157,7 +159,7 @@ private:
     double m_nextEvaluationS = 0.0;
     double m_cooldownUntilS = 0.0;  ///< On the live clock, no evaluation starts before this time.
     double m_evaluationCpuSeconds = 0.0;
-    double m_lastCostS = 0.0;  ///< How long the latest evaluation took on the run's clock.
+    double m_lastCostS = 0.0;  ///< The cost of the latest evaluation; see affordableIntervalS().
     FinalModels m_finalModels;
     LastCompleteModel m_lastComplete;
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().

@@ -4265,8 +4265,8 @@
         <translation>各PCのモデルでの「%1」の再現率</translation>
     </message>
     <message>
-        <source>Time between two evaluations of the models on the test set. 0 fits it to the length of the run.</source>
-        <translation>テストデータでモデルを評価する間隔です。0の場合は実行の長さに合わせます。</translation>
+        <source>Time between two evaluations of the models on the test set. 0 fits it to the length of the run, and on the live clock keeps the evaluations within 8 % of the processor time.</source>
+        <translation>テストデータでモデルを評価する間隔です。0の場合は実行の長さに合わせ、実時間では評価に使うCPU時間を8%以内に抑えます。</translation>
     </message>
     <message>
         <source>Number of test samples on which the models are evaluated during the run. 0 uses all, as the final evaluation does.</source>

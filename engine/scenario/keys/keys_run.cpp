@@ -160,7 +160,8 @@ void addEvaluationKeys(const Rows& rows)
     rows.number("evaluation.every_s", GOSSIP_MEMBER(evaluation.everyS), 0, 3600)
         .texts(GOSSIP_TEXT("Evaluation interval"),
                GOSSIP_TEXT(
-                   "Time between two evaluations of the models on the test set. 0 fits it to the length of the run."),
+                   "Time between two evaluations of the models on the test set. 0 fits it to the length of the run, "
+                   "and on the live clock keeps the evaluations within 8 % of the processor time."),
                "s");
     rows.number("evaluation.samples", GOSSIP_MEMBER(evaluation.samples), 0, 1e8)
         .texts(GOSSIP_TEXT("Test samples"), GOSSIP_TEXT("Number of test samples on which the models are evaluated "

@@ -117,6 +117,18 @@ std::string scalingTable(const bench::ScalingReport& scaling)
     return text + padded("bare passes, a copy on every thread", 48) + ratioCell(scaling.baselineSpeedup) + "\n";
 }
 
+std::string evaluationCostTable(const BenchReport& report)
+{
+    std::string text = "\nLive runs of lenet5 without and with the default evaluation [images/s]\n" + padded("", 24) +
+                       benchCell("without") + benchCell("with") + benchCell("cost") + benchCell("every s") + "\n";
+    for (const bench::EvaluationCost& cost : report.evaluationCosts) {
+        text += padded(std::to_string(cost.workers) + " workers", 24) + benchCell(formatFixed(cost.without, 0)) +
+                benchCell(formatFixed(cost.with, 0)) + benchCell(formatPercent(1.0 - cost.with / cost.without)) +
+                benchCell(formatFixed(cost.intervalS, 2)) + "\n";
+    }
+    return text;
+}
+
 std::string memoryTable(const bench::MemoryReport& memory)
 {
     const auto size = [](std::size_t value) { return benchCell(formatBytes(double(value))); };
@@ -151,6 +163,7 @@ std::string benchText(const BenchReport& report)
     for (const bench::ScalingReport& scaling : report.scaling) {
         text += scalingTable(scaling);
     }
+    text += report.evaluationCosts.empty() ? "" : evaluationCostTable(report);
     text += report.memory ? memoryTable(*report.memory) : "";
     text += systemNoiseText(report.quiet);
     return report.isComplete ? text : text + "\nStopped before the end.\n";

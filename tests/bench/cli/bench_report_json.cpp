@@ -67,6 +67,14 @@ Json scalingJson(const bench::ScalingReport& scaling)
     return {{"model", scaling.model}, {"rows", std::move(rows)}, {"bare_gain", scaling.baselineSpeedup}};
 }
 
+Json evaluationCostJson(const bench::EvaluationCost& cost)
+{
+    return {{"workers", cost.workers},
+            {"images_per_second_without", cost.without},
+            {"images_per_second_with", cost.with},
+            {"interval_s", cost.intervalS}};
+}
+
 Json memoryJson(const bench::MemoryReport& memory)
 {
     return {{"model", memory.model},     {"parameters", memory.parameters},
@@ -112,6 +120,7 @@ std::string benchJson(const bench::BenchReport& report)
     json["simulator"] = report.simulator ? simulatorJson(*report.simulator) : Json();
     json["gossip"] = report.gossip ? gossipJson(*report.gossip) : Json();
     json["scaling"] = listJson(report.scaling, scalingJson);
+    json["evaluation_costs"] = listJson(report.evaluationCosts, evaluationCostJson);
     json["memory"] = report.memory ? memoryJson(*report.memory) : Json();
     json["quiet"] = systemNoiseJson(report.quiet);
     return json.dump(2) + "\n";

@@ -64,7 +64,7 @@ int main(int argc, char** argv)
 {
     using namespace gossip::cli;
     gossip::prepareProcess();
-    CLI::App app("How fast this machine trains and exchanges, beside its limits (two or three minutes)",
+    CLI::App app("How fast this machine trains and exchanges, beside its limits (three or four minutes)",
                  "gossiplab-bench");
     gossip::bench::BenchOptions options;
     bool json = false;

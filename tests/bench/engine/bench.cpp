@@ -10,7 +10,7 @@
 namespace gossip::bench {
 namespace {
 
-constexpr double kExpectedSecondsFull = 65.0;
+constexpr double kExpectedSecondsFull = 130.0;
 constexpr double kExpectedSecondsStepsOnly = 13.0;
 constexpr std::size_t kLargeModel = 64'000'000;  // In bytes; larger than any cache.
 
@@ -60,6 +60,17 @@ double exchangeShareOf(const BenchReport& report)
            report.steps.front().stepS;
 }
 
+Result<void> measureEvaluationCosts(BenchSession& session, BenchReport& report)
+{
+    for (const int workers : {8, 64}) {
+        GOSSIP_TRY(measurePart(
+            session, "cost of evaluation",
+            [&] { return measureEvaluationCost(session, workers, report.threads, 32.0); },
+            [&](EvaluationCost cost) { report.evaluationCosts.push_back(cost); }));
+    }
+    return {};
+}
+
 Result<void> measureAll(BenchSession& session, BenchReport& report, bool stepsOnly)
 {
     Result<void> done;
@@ -102,7 +113,8 @@ Result<void> measureAll(BenchSession& session, BenchReport& report, bool stepsOn
                           [&](ScalingReport scaling) { report.scaling.push_back(std::move(scaling)); })
                     : done;
     }
-    return done;
+    GOSSIP_TRY(done);
+    return measureEvaluationCosts(session, report);
 }
 
 }  // namespace

@@ -69,6 +69,14 @@ struct GossipCost {
     double exchangeShare = 0.0;  ///< Computed as (push + check + mix time) × probability ÷ step time.
 };
 
+/// Mean throughput of live lenet5 runs, with the default evaluation and without any, in images per second.
+struct EvaluationCost {
+    int workers = 0;
+    double without = 0.0;
+    double with = 0.0;
+    double intervalS = 0.0;  ///< Mean time between two evaluations.
+};
+
 /// Throughput of a live run with a given number of workers, with recording but without evaluation.
 struct ScalingRow {
     int workers = 0;
@@ -119,6 +127,7 @@ struct BenchReport {
     std::vector<ExchangeThroughput> exchanges;
     std::optional<SimulatorThroughput> simulator;
     std::optional<GossipCost> gossip;
+    std::vector<EvaluationCost> evaluationCosts;
     std::vector<ScalingReport> scaling;
     std::optional<MemoryReport> memory;
     BackgroundLoad quiet;
@@ -131,7 +140,7 @@ using BenchProgress = std::function<bool(const std::string& what, double share)>
 /// Options for runBenchmarks().
 struct BenchOptions {
     int threads = 0;  ///< Threads for the live runs, or 0 for one per core.
-    /// Measure only the training steps, which takes about 15 seconds instead of two or three minutes.
+    /// Measure only the training steps, which takes about 15 seconds instead of three or four minutes.
     bool stepsOnly = false;
 };
 /// Runs the benchmarks and blocks until they are finished or \p progress cancels them.

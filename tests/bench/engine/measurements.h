@@ -17,6 +17,7 @@ SimulatorThroughput measureSimulator(BenchSession& session, double seconds);
 Result<ScalingRow> measureRun(BenchSession& session, const Scenario& scenario, const DatasetPtr& data, int threads,
                               double seconds);
 Result<GossipCost> measureGossip(BenchSession& session, int threads, double seconds);
+Result<EvaluationCost> measureEvaluationCost(BenchSession& session, int workers, int threads, double seconds);
 Result<ScalingReport> measureScaling(BenchSession& session, const BenchCase& subject, int threads, double seconds);
 /// Must be called first, because later the process reuses memory that earlier measurements have freed.
 Result<MemoryReport> measureMemory(BenchSession& session, int threads);

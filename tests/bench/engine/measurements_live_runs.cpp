@@ -59,6 +59,34 @@ ScalingRow rowOf(const Scenario& scenario, int threads, const ProgressSample& fi
     return row;
 }
 
+/// What one or several live runs have done.
+struct RunTotals {
+    double seconds = 0.0;
+    double images = 0.0;
+    double evaluations = 0.0;
+};
+
+/// Runs \p scenario to its end, and adds what it has done before its final evaluation to \p totals.
+Result<void> addWholeRun(BenchSession& session, const Scenario& scenario, const DatasetPtr& data, int threads,
+                         RunTotals& totals)
+{
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, data, {.folder = {}, .threads = threads}));
+    while (!run->hasEnded() && session.shouldContinue()) {
+        std::this_thread::sleep_for(10 * kPoll);
+    }
+    run->requestStop();
+    const MetricsRow end = run->wait().final.metrics;
+    RunUpdate update;
+    run->drain(update);
+    const auto isEarlierEvaluation = [&end](const Record& record) {
+        return record.metrics.testAccuracy && record.metrics.timeS < end.timeS;
+    };
+    totals.seconds += end.timeS;
+    totals.images += double(end.steps) * scenario.training.batch;
+    totals.evaluations += double(std::ranges::count_if(update.delta.records, isEarlierEvaluation));
+    return {};
+}
+
 /// Runs one copy of the standalone training pass on each of \p threads threads for \p seconds.
 /// \return the total number of passes per second
 double measureBaselinePasses(const std::shared_ptr<const nn::Net>& net, int threads, double seconds)
@@ -133,6 +161,30 @@ Result<GossipCost> measureGossip(BenchSession& session, int threads, double seco
         cost.gossip = std::max(cost.gossip, gossip->imagesPerSecond);
     }
     return cost;
+}
+
+Result<EvaluationCost> measureEvaluationCost(BenchSession& session, int workers, int threads, double seconds)
+{
+    constexpr int kTurns = 4;
+    const Scenario defaults;
+    Scenario evaluated = scenarioOf(kLenet5, workers, 0.1);
+    evaluated.stop.seconds = seconds / (2 * kTurns);
+    evaluated.recordingEveryS = defaults.recordingEveryS;
+    evaluated.evaluation = defaults.evaluation;
+    // Every run is evaluated at its start. With one sample, that costs next to nothing.
+    Scenario unevaluated = evaluated;
+    unevaluated.evaluation = {.everyS = 3600.0, .samples = 1};
+    const DatasetPtr data = makeRandomDataset(kLenet5, kLenet5.batch * workers, defaults.evaluation.samples);
+    RunTotals with;
+    RunTotals without;
+    for (int turn = 0; turn < kTurns && session.shouldContinue(); ++turn) {
+        GOSSIP_TRY(addWholeRun(session, unevaluated, data, threads, without));
+        GOSSIP_TRY(addWholeRun(session, evaluated, data, threads, with));
+    }
+    return EvaluationCost{.workers = workers,
+                          .without = without.images / without.seconds,
+                          .with = with.images / with.seconds,
+                          .intervalS = with.seconds / with.evaluations};
 }
 
 Result<ScalingReport> measureScaling(BenchSession& session, const BenchCase& subject, int threads, double seconds)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
+#include "engine/run/evaluation_interval.h"
+#include "engine/run/run_engine.h"
 #include "engine/run/worker_sample.h"
 #include "engine/run/workers/group_view.h"
 #include "tests/support/watched_run.h"
@@ -56,7 +58,7 @@ double weightOf(const std::vector<int>& workers, const WorkerSample& sample)
 
 }  // namespace
 
-/// Tests which workers the evaluations of a run cover.
+/// Tests which workers the evaluations of a run cover, and how much time they may take.
 class TestTestedWorkers : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -69,6 +71,8 @@ private Q_SLOTS:
     void workersThatTrainAloneAreStillSampled();
     void aLoneWorkerIsTestedButCountsOnlyOnce_data();
     void aLoneWorkerIsTestedButCountsOnlyOnce();
+    void onlyTheDefaultIntervalOfALiveRunDependsOnTheCost();
+    void liveEvaluationsKeepWithinTheirBudget();
 };
 
 void TestTestedWorkers::aWatchedWorkerIsReportedOnlyInItsOwnRow()
@@ -194,6 +198,49 @@ void TestTestedWorkers::aLoneWorkerIsTestedButCountsOnlyOnce()
     for (const GroupRow& island : record.groups) {
         QVERIFY(island.testAccuracy);
     }
+}
+
+void TestTestedWorkers::onlyTheDefaultIntervalOfALiveRunDependsOnTheCost()
+{
+    Scenario scenario = scenarioFrom(kSixtyFourWorkers, {"clock=live", "evaluation.every_s=0", "stop.seconds=20"});
+    MetricsRow latest;
+    latest.timeS = 10.0;
+    QCOMPARE(evaluationIntervalS(scenario, latest, 0.001), 0.5);
+    QCOMPARE(evaluationIntervalS(scenario, latest, 0.16), 2.0);
+    scenario.clock = Clock::simulated;
+    QCOMPARE(evaluationIntervalS(scenario, latest, 0.16), 0.5);
+    scenario.clock = Clock::live;
+    scenario.evaluation.everyS = 0.1;
+    QCOMPARE(evaluationIntervalS(scenario, latest, 0.16), 0.1);
+}
+
+/// The budget relates the run's own measurements to each other, so it holds however fast or busy the PC is.
+void TestTestedWorkers::liveEvaluationsKeepWithinTheirBudget()
+{
+    const Scenario scenario =
+        scenarioFrom(kSixtyFourWorkers, {"clock=live", "model.id=lenet5", "workers.count=8", "workers.step_ms=0",
+                                         "evaluation.every_s=0", "evaluation.samples=200", "stop.seconds=3600"});
+    const std::unique_ptr<RunEngine> engine =
+        std::move(*RunEngine::create(scenario, stripes(), {.folder = {}, .threads = 1}));
+    std::vector<double> begunS;
+    std::vector<double> spentS;  // The CPU time of all evaluations up to and including each one.
+    engine->begin();
+    while (begunS.size() < 3 && engine->advance()) {
+        engine->recorder().poll();
+        RunUpdate update;
+        engine->updates().drain(update);
+        for (const Record& record : update.delta.records) {
+            if (record.metrics.testAccuracy) {
+                begunS.push_back(record.metrics.timeS);
+                spentS.push_back(engine->recorder().evaluationCpuSeconds());
+            }
+        }
+    }
+    engine->markAsStopped();
+    engine->halt();
+    engine->finish(engine->conclude());
+    QVERIFY(spentS.at(0) <= kMaxEvaluationShare * begunS.at(1));
+    QVERIFY(spentS.at(1) <= kMaxEvaluationShare * begunS.at(2));
 }
 
 QTEST_GUILESS_MAIN(TestTestedWorkers)
