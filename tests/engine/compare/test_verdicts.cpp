@@ -156,8 +156,13 @@ void TestVerdicts::goSgdAndTheUnchangedRuleTieInEveryExample_data()
 /// Returns the example as the Lab has it after the user has chosen \p protocol, for two simulated seconds.
 ScenarioDocument exampleWith(const QString& file, const std::string& protocol)
 {
-    return documentFrom(contentOf(file.toStdString()).toStdString(),
-                        {"clock=simulated", "stop.seconds=2", "protocol.id=" + protocol});
+    const std::string json = contentOf(file.toStdString()).toStdString();
+    std::vector<std::string> settings{"clock=simulated", "stop.seconds=2", "protocol.id=" + protocol};
+    // An example at full speed would make ten times as many steps as the others, and rounding errors grow with each.
+    if (scenarioFrom(json).workers.stepMs == 0.0) {
+        settings.emplace_back("workers.step_ms=200");
+    }
+    return documentFrom(json, settings);
 }
 
 /// Returns the accuracy, the consensus distance and the number of messages at every record.
