@@ -240,7 +240,6 @@ void RunBar::refreshButtons()
     const bool showsResult = m_lab.canReplay() && !m_lab.lesson().isActive();
     m_replay->setVisible(showsResult);
     m_stop->setVisible(canControl && !showsResult);  // The answer needs the room.
-    m_time->setVisible(!showsResult);
 }
 
 QString RunBar::sentence(const QString& advice) const

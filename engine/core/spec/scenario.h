@@ -43,7 +43,7 @@ struct WorkersSpec {
     bool measureStep = false;        ///< Simulated clock: measure stepMs when the run starts.
     double stepJitter = 0.0;         ///< Simulated clock: σ of the log-normal step durations.
     std::vector<std::string> names;  ///< If empty, the workers are named "0", "1", …
-    Groups groups;                   ///< Maps a group name to worker indices. May be empty.
+    Groups groups;                   ///< Maps a site to worker indices. A worker may be in several. May be empty.
 };
 
 /// Stop conditions. The run ends when the first one is met; a value of 0 disables a condition.
@@ -107,12 +107,13 @@ struct Scenario {
     std::map<std::string, std::string> title;  ///< Display name, keyed by language ("en", "ja"). Defaults to `name`.
     std::map<std::string, std::string> description;  ///< What the scenario demonstrates, keyed by language.
 
-    /// Returns the group index of every worker (-1 for a worker in no group), or an empty vector if there are no
-    /// groups.
+    /// Returns the group index of every worker (-1 for a worker in no group, and the last for one in several), or an
+    /// empty vector if there are no groups.
     [[nodiscard]] std::vector<int> groupOfWorker() const;
     /// Returns how many of `topologyChanges` have taken effect at \p timeS.
     [[nodiscard]] std::size_t topologyChangeCountAt(double timeS) const;
-    /// Returns the worker's name, its index if it has no name, or "server" for kServerReplica.
+    /// Returns the worker's name. Without one, that is its sites if it has several, and otherwise its index.
+    /// kServerReplica is "server".
     [[nodiscard]] std::string workerName(int worker) const;
     /// Returns the test accuracy (0 to 1) for which the time to target is measured: stop.target_accuracy if it is set,
     /// otherwise evaluation.goal. 0 means that there is no target.

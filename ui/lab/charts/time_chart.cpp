@@ -470,6 +470,7 @@ void TimeChart::wheelEvent(QWheelEvent* event)
     const double notches = event->angleDelta().y() / double(QWheelEvent::DefaultDeltasPerStep);
     const double pivot = valueUnder(event->position()).value_or(valueAtShare(m_axes.x, 0.5));
     changeZoom(magnified(m_wholeAxis, m_zoom, std::pow(kFactorPerNotch, notches), pivot));
+    showReading();  // The wheel hides every tooltip.
 }
 
 void TimeChart::keyPressEvent(QKeyEvent* event)

@@ -21,6 +21,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kRunRowHeight(23);
+constexpr Px kRunColumnGap(10);
 constexpr Px kMaxRunColumnWidth(240);
 
 }  // namespace
@@ -47,6 +48,7 @@ RunList::RunList(LabSession& lab, QWidget* parent)
     verticalHeader()->hide();
     verticalHeader()->setMinimumSectionSize(0);
     horizontalHeader()->setHighlightSections(false);
+    horizontalHeader()->setDefaultSectionSize(0);
     horizontalHeader()->setResizeContentsPrecision(0);  // Only the rows in view count, however long the list is.
     horizontalHeader()->setSortIndicator(0, Qt::DescendingOrder);
     setSortingEnabled(true);
@@ -108,13 +110,25 @@ void RunList::refresh()
     horizontalHeader()->setMaximumSectionSize(kMaxRunColumnWidth.rounded());
     setMinimumHeight(horizontalHeader()->sizeHint().height() + 2 * kRunRowHeight.rounded());
     if (state() != EditingState) {
-        // The sort indicator stands above its title, but the header would leave room for one beside every title.
-        horizontalHeader()->setSortIndicatorShown(false);
-        resizeColumnsToContents();
-        horizontalHeader()->setSortIndicatorShown(true);
+        fitColumns();
     }
     followSelection();
     viewport()->update();
+}
+
+/// A column never shrinks during a run, so that the table stands still.
+void RunList::fitColumns()
+{
+    QHeaderView& header = *horizontalHeader();
+    // The sort indicator stands above its title, but the header would leave room for one beside every title.
+    header.setSortIndicatorShown(false);
+    for (int column = 0; column < header.count(); ++column) {
+        const int needed =
+            std::max(header.sectionSizeHint(column), sizeHintForColumn(column)) + kRunColumnGap.rounded();
+        const bool mayShrink = !m_lab.control().isInProgress();
+        header.resizeSection(column, mayShrink ? needed : std::max(needed, header.sectionSize(column)));
+    }
+    header.setSortIndicatorShown(true);
 }
 
 void RunList::followSelection()

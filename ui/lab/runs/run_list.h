@@ -37,6 +37,7 @@ private:
     [[nodiscard]] LabRunPtr runAt(const QModelIndex& index) const;
     [[nodiscard]] std::vector<LabRunPtr> highlightedRuns() const;
     [[nodiscard]] bool isOnCheckBox(const QPoint& position) const;
+    void fitColumns();
     void followSelection();
     void restoreSort();
     void restoreSettings();

@@ -134,7 +134,9 @@ std::vector<RunTable::Column> RunTable::resultColumns() const
     std::ranges::move(targetColumns(), std::back_inserter(columns));
     columns.push_back({.title = tr("Traffic"), .cell = traffic, .help = tr("All that the workers have sent.")});
     if (std::ranges::any_of(m_comparable, [](const LabRunPtr& run) { return ranAtFullSpeed(*run); })) {
-        columns.push_back({RunTexts::throughputUnit(m_lab.shownScenario()), speed});
+        QString unit = RunTexts::throughputUnit(m_lab.shownScenario());
+        unit.front() = unit.front().toUpper();
+        columns.push_back({unit, speed});
     }
     if (std::ranges::any_of(m_comparable, hasVisiblyWaited)) {
         columns.push_back({tr("Idle time"), idleTime});
