@@ -155,6 +155,89 @@
     </message>
 </context>
 <context>
+    <name>RunComparison</name>
+    <message>
+        <source>Workers</source>
+        <translation>台数</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>データ</translation>
+    </message>
+    <message>
+        <source>Split</source>
+        <translation>データ配分</translation>
+    </message>
+    <message>
+        <source>Model</source>
+        <translation>モデル</translation>
+    </message>
+    <message>
+        <source>Pace</source>
+        <translation>ペース</translation>
+    </message>
+    <message>
+        <source>Faults and changes</source>
+        <translation>障害と設定変更</translation>
+    </message>
+    <message>
+        <source>τ = %1</source>
+        <translation>τ = %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1（ほか%2件）</translation>
+    </message>
+    <message>
+        <source>no faults</source>
+        <translation>障害なし</translation>
+    </message>
+    <message>
+        <source>equal</source>
+        <translation>均一</translation>
+    </message>
+    <message>
+        <source>Slowed</source>
+        <translation>スロー</translation>
+    </message>
+    <message>
+        <source>Full speed</source>
+        <translation>最高速</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>シミュレーション</translation>
+    </message>
+    <message>
+        <source>Several PCs</source>
+        <translation>複数台のPC</translation>
+    </message>
+    <message>
+        <source>Same mix for all</source>
+        <translation>均等</translation>
+    </message>
+    <message>
+        <source>Unequal classes</source>
+        <translation>クラスに偏り</translation>
+    </message>
+    <message>
+        <source>By site</source>
+        <translation>拠点ごと</translation>
+    </message>
+    <message>
+        <source>By region</source>
+        <translation>区域ごと</translation>
+    </message>
+    <message>
+        <source>By class</source>
+        <translation>クラスごと</translation>
+    </message>
+    <message>
+        <source>One number each</source>
+        <translation>各PCに数値1つ</translation>
+    </message>
+</context>
+<context>
     <name>RunTexts</name>
     <message>
         <source>%1 ms</source>
@@ -234,20 +317,12 @@
         <translation>%1が%2の平均を取り込み：%3</translation>
     </message>
     <message>
-        <source>replayed</source>
-        <translation>再現</translation>
-    </message>
-    <message>
         <source>Gossip</source>
         <translation>ゴシップ</translation>
     </message>
     <message>
         <source>Synchronous</source>
         <translation>同期</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1（ほか%2件）</translation>
     </message>
     <message>
         <source>%1: failed.</source>
@@ -268,10 +343,6 @@
     <message>
         <source>%1: the mean went from %2 to %3.</source>
         <translation>%1：平均は%2から%3になりました。</translation>
-    </message>
-    <message>
-        <source>on %1 PCs</source>
-        <translation>PC %1台で実行</translation>
     </message>
     <message>
         <source>%1: %2 reached, but lost again.</source>
@@ -338,8 +409,28 @@
         <translation>%1、%3で%2に達しました。</translation>
     </message>
     <message>
-        <source>That run’s exported model gets %1.</source>
-        <translation>その実行からエクスポートするモデルは%1です。</translation>
+        <source>images/s</source>
+        <translation>枚/秒</translation>
+    </message>
+    <message>
+        <source>samples/s</source>
+        <translation>件/秒</translation>
+    </message>
+    <message>
+        <source>%1, while %2.</source>
+        <translation>%1。%2。</translation>
+    </message>
+    <message>
+        <source>%1 reached %2 after %3</source>
+        <translation>%1は%3で%2に達しました</translation>
+    </message>
+    <message>
+        <source>%1 ended at %2</source>
+        <translation>%1の最終結果は%2でした</translation>
+    </message>
+    <message>
+        <source>The exported model gets %1.</source>
+        <translation>エクスポートするモデルは%1です。</translation>
     </message>
 </context>
 <context>
@@ -7966,6 +8057,26 @@
         <source>Balanced weights make rare classes, such as defects among many good parts, count as much in the loss as frequent ones. A scenario file can also set weights by class name: {&quot;scratch&quot;: 5}.</source>
         <translation>「クラス均等」では、不良品などデータの少ないクラスも同等に学習されるよう、損失に重みを付けます。シナリオファイルでは{&quot;傷&quot;: 5}のようにクラス名でも指定できます。</translation>
     </message>
+    <message>
+        <source>%1 epochs</source>
+        <translation>%1エポック</translation>
+    </message>
+    <message>
+        <source>The data %1 are not on this PC.</source>
+        <translation>データ「%1」はこのPCにありません。</translation>
+    </message>
+    <message>
+        <source>These data have no sites.</source>
+        <translation>このデータには拠点の区別がありません。</translation>
+    </message>
+    <message>
+        <source>The run was interrupted.</source>
+        <translation>実行は中断されました。</translation>
+    </message>
+    <message>
+        <source>Run %1 is left out, because %2 has no %3.</source>
+        <translation>%2に%3がないため、実行%1は除外しました。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8222,7 +8333,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>%1 against %2</source>
-        <translation>%1と%2の競争</translation>
+        <translation>%1と%2の比較</translation>
     </message>
 </context>
 <context>
@@ -8329,7 +8440,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>One race can be luck. Start repeats it with %1 seeds.</source>
-        <translation>1回の競争は偶然に左右されます。「開始」を押すと、%1回試行します。</translation>
+        <translation>1回の結果は偶然に左右されます。「開始」を押すと、%1回試行します。</translation>
     </message>
     <message>
         <source>Enter your links under “My network…”. Start then finds the best setting of each protocol, and recommends one.</source>
@@ -8589,7 +8700,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Race</source>
-        <translation>競争</translation>
+        <translation>比較</translation>
     </message>
     <message>
         <source>Correct answers over time</source>
@@ -8605,7 +8716,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Live: a race with a fresh seed, which gossip may lose.</source>
-        <translation>実演：乱数だけ変えて競争します。負けることもあります。</translation>
+        <translation>実演：乱数だけ変えて比較します。負けることもあります。</translation>
     </message>
     <message>
         <source>Live: this race was a tie.</source>
@@ -8708,7 +8819,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Race it against other methods</source>
-        <translation>ほかの方式と競争させる</translation>
+        <translation>ほかの方式と比較する</translation>
     </message>
     <message>
         <source>Back to the result</source>
@@ -9437,7 +9548,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>(rival: 0)</source>
-        <translation>（競争相手：0）</translation>
+        <translation>（比較対象：0）</translation>
     </message>
     <message>
         <source>The mean cross-entropy of the workers’ models. Lower is better. Label smoothing, if it is on, softens the labels in training only, and so keeps the training loss above the test loss.</source>
@@ -9450,6 +9561,50 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>this PC only</source>
         <translation>このPCのみ</translation>
+    </message>
+    <message>
+        <source>Each worker</source>
+        <translation>PC別</translation>
+    </message>
+    <message>
+        <source>Against</source>
+        <translation>横軸</translation>
+    </message>
+    <message>
+        <source>Show all charts</source>
+        <translation>全グラフを表示</translation>
+    </message>
+    <message>
+        <source>Show divergence</source>
+        <translation>ばらつきを表示</translation>
+    </message>
+    <message>
+        <source>Show loss</source>
+        <translation>損失を表示</translation>
+    </message>
+    <message>
+        <source>Draw the workers of the selected run one by one</source>
+        <translation>選択中の実行の曲線を、PCごとに表示します</translation>
+    </message>
+    <message>
+        <source>Stop drawing this worker</source>
+        <translation>このPCの曲線を非表示にします</translation>
+    </message>
+    <message>
+        <source>What the horizontal axis measures</source>
+        <translation>横軸に使う量を選びます</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>時間</translation>
+    </message>
+    <message>
+        <source>Epochs</source>
+        <translation>エポック</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>通信量</translation>
     </message>
 </context>
 <context>
@@ -9469,22 +9624,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Workers</source>
         <translation>台数</translation>
-    </message>
-    <message>
-        <source>Real time</source>
-        <translation>実時間</translation>
-    </message>
-    <message>
-        <source>Simulated</source>
-        <translation>シミュレーション</translation>
-    </message>
-    <message>
-        <source>Several PCs</source>
-        <translation>複数台のPC</translation>
-    </message>
-    <message>
-        <source>Clock</source>
-        <translation>時間の基準</translation>
     </message>
     <message>
         <source>More</source>
@@ -9544,7 +9683,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Race against</source>
-        <translation>競争相手</translation>
+        <translation>比較対象</translation>
     </message>
     <message>
         <source>Packet loss</source>
@@ -9555,28 +9694,64 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>メッセージの破棄</translation>
     </message>
     <message>
-        <source>Runs a second protocol with the same data, sliders and faults. On real PCs, the two run in turn.</source>
-        <translation>同じデータ、スライダー、障害で、別のプロトコルも実行します。実際のPCでは、2つを順番に実行します。</translation>
+        <source>The data bring a network, training settings, a target and a split that suit them.</source>
+        <translation>データを選ぶと、それに合ったモデル、学習の設定、目標、データ配分に切り替わります。</translation>
     </message>
     <message>
-        <source>In real time, the workers run side by side on this PC. Simulated time gives the same result every time. A race in real time needs a step time.</source>
-        <translation>実時間では、このPCの中で同時に学習します。シミュレーションは毎回同じ結果になります。実時間の競争には、ステップ時間の設定が必要です。</translation>
+        <source>Data</source>
+        <translation>データ</translation>
+    </message>
+    <message>
+        <source>Split</source>
+        <translation>データ配分</translation>
+    </message>
+    <message>
+        <source>Runs a second protocol with the same data, sliders and faults. At full speed and on real PCs, the two run in turn.</source>
+        <translation>同じデータ、スライダー、障害で、別のプロトコルも実行します。「最高速」の場合と実際のPCでは、2つを順番に実行します。</translation>
+    </message>
+    <message>
+        <source>Real threads, with every step stretched to the step time so that you can watch.</source>
+        <translation>実際のスレッドで実行します。様子を目で追えるように、各ステップをステップ時間まで引き延ばします。</translation>
+    </message>
+    <message>
+        <source>Real threads, as fast as this PC can.</source>
+        <translation>実際のスレッドで、このPCの性能いっぱいに実行します。</translation>
+    </message>
+    <message>
+        <source>Each worker has a simulated PC of its own. The result is the same every time.</source>
+        <translation>ワーカーごとに専用のPCを模擬します。結果は毎回同じです。</translation>
+    </message>
+    <message>
+        <source>Pace</source>
+        <translation>ペース</translation>
+    </message>
+    <message>
+        <source>Your own</source>
+        <translation>独自の設定</translation>
+    </message>
+    <message>
+        <source>IID: every worker gets a random part of the data.</source>
+        <translation>IID：データをランダムに分けて、各PCに配ります。</translation>
+    </message>
+    <message>
+        <source>Non-IID: each worker has much of some classes, and little of the others.</source>
+        <translation>非IID：PCごとに、多いクラスと少ないクラスがあります。</translation>
+    </message>
+    <message>
+        <source>Each site keeps its own data. With fewer workers than sites, a worker holds several.</source>
+        <translation>各拠点が自拠点のデータを持ちます。台数が拠点数より少ない場合は、1台が複数の拠点を受け持ちます。</translation>
+    </message>
+    <message>
+        <source>Each worker sees one region of the plane.</source>
+        <translation>各PCは、平面の1つの区域の点だけを持ちます。</translation>
+    </message>
+    <message>
+        <source>Each worker sees the points of one class.</source>
+        <translation>各PCは、1つのクラスの点だけを持ちます。</translation>
     </message>
 </context>
 <context>
     <name>gossip::ui::LabPage</name>
-    <message>
-        <source>Inspect model</source>
-        <translation>モデルを確認</translation>
-    </message>
-    <message>
-        <source>Export model</source>
-        <translation>モデルをエクスポート</translation>
-    </message>
-    <message>
-        <source>Export CSV</source>
-        <translation>CSVをエクスポート</translation>
-    </message>
     <message>
         <source>There is nothing to export yet. Start a run, or select one in the list.</source>
         <translation>エクスポートできる結果がありません。実行を開始するか、一覧から選んでください。</translation>
@@ -9591,6 +9766,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1 was not started, because a race needs the same PCs for both runs.</source>
         <translation>2つの実行には同じPCが必要なため、%1は開始しませんでした。</translation>
+    </message>
+    <message>
+        <source>Stop the run to restore the settings of another.</source>
+        <translation>ほかの実行の設定を復元するには、実行を中止してください。</translation>
+    </message>
+    <message>
+        <source>The workers of this run were real PCs, so its settings cannot be restored.</source>
+        <translation>実際の複数台のPCで行った実行のため、設定は復元できません。</translation>
     </message>
 </context>
 <context>
@@ -9834,10 +10017,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>同じテスト画像を、それぞれのモデルで判定します。</translation>
     </message>
     <message>
-        <source>Dots are messages. Click a worker for its numbers.</source>
-        <translation>点はメッセージです。PCをクリックすると詳細が出ます。</translation>
-    </message>
-    <message>
         <source>Crash</source>
         <translation>PCを停止</translation>
     </message>
@@ -9898,12 +10077,16 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>障害のボタンはこのPCに作用します。クリックで数値を表示します。</translation>
     </message>
     <message>
-        <source>%1: colors are each model’s answers. Drag across a chart to look back.</source>
-        <translation>%1：色は各モデルの答えです。グラフをドラッグすると過去に戻れます。</translation>
-    </message>
-    <message>
         <source>To save time, only %1 are tested. Gray: distance from the mean.</source>
         <translation>時間の節約のため%1台だけを評価しています。灰色は平均からの距離です。</translation>
+    </message>
+    <message>
+        <source>Dots are messages. Click a worker for its curves.</source>
+        <translation>点はメッセージです。PCをクリックすると曲線が出ます。</translation>
+    </message>
+    <message>
+        <source>%1: colors are each model’s answers. Point at a chart to look back.</source>
+        <translation>%1：色は各モデルの答えです。グラフを指すと過去に戻れます。</translation>
     </message>
 </context>
 <context>
@@ -10294,22 +10477,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Draw…</source>
         <translation>描く…</translation>
-    </message>
-    <message>
-        <source>Each sees</source>
-        <translation>各PCの点</translation>
-    </message>
-    <message>
-        <source>Region</source>
-        <translation>区域</translation>
-    </message>
-    <message>
-        <source>Class</source>
-        <translation>クラス</translation>
-    </message>
-    <message>
-        <source>Mix</source>
-        <translation>混合</translation>
     </message>
 </context>
 <context>
@@ -11029,10 +11196,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>2つの実行では、起きた障害が異なります。</translation>
     </message>
     <message>
-        <source>Next on these PCs: %1.</source>
-        <translation>次に、同じPCで%1を実行します。</translation>
-    </message>
-    <message>
         <source>Both protocols have the same data and faults.</source>
         <translation>どちらの方式も、データと障害は同じです。</translation>
     </message>
@@ -11041,20 +11204,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>このPCの処理が追いつきませんでした。公平に比べるには、シミュレーションを使ってください。</translation>
     </message>
     <message>
-        <source>Was it luck?</source>
-        <translation>偶然ではないか</translation>
-    </message>
-    <message>
-        <source>Repeat it with other seeds, on the simulated clock</source>
-        <translation>シードを変えて、シミュレーションで繰り返します</translation>
-    </message>
-    <message>
         <source>Speed ×%1</source>
         <translation>%1倍速</translation>
-    </message>
-    <message>
-        <source>Full speed</source>
-        <translation>最高速</translation>
     </message>
     <message>
         <source>Speed</source>
@@ -11063,6 +11214,38 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>How fast simulated time passes. It does not change the result.</source>
         <translation>シミュレーション時間の進む速さです。結果は変わりません。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Speed max.</source>
+        <translation>速度最大</translation>
+    </message>
+    <message>
+        <source>The two run in turn, and %1 is next.</source>
+        <translation>2つを順番に実行します。次は%1です。</translation>
+    </message>
+    <message>
+        <source>The next run has scheduled faults, which All settings can remove: %1.</source>
+        <translation>次の実行には、予定された障害があります：%1。「すべての設定」で削除できます。</translation>
+    </message>
+    <message>
+        <source>%1 workers share this PC’s cores. Simulated gives each its own PC.</source>
+        <translation>%1台のワーカーがこのPCのコアを共有します。「シミュレーション」では、それぞれに専用のPCを模擬します。</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>1ステップ%1</translation>
+    </message>
+    <message>
+        <source>%1 on 1 core</source>
+        <translation>1コアで%1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 cores</source>
+        <translation>%2コアで%1</translation>
     </message>
 </context>
 <context>
@@ -11121,50 +11304,57 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::RunHistory</name>
+    <message>
+        <source>%1 could not be deleted.</source>
+        <translation>%1を削除できませんでした。</translation>
+    </message>
+    <message>
+        <source>Run #%1: %2</source>
+        <translation>実行#%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::RunList</name>
     <message>
         <source>Runs</source>
         <translation>実行の一覧</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>実行</translation>
+        <source>Restore the settings</source>
+        <translation>設定を復元</translation>
     </message>
     <message>
-        <source>Divergence</source>
-        <translation>ばらつき</translation>
+        <source>Draw only these</source>
+        <translation>選択した実行だけを表示</translation>
     </message>
     <message>
-        <source>Data sent</source>
-        <translation>通信量</translation>
+        <source>Rename</source>
+        <translation>名前を変更</translation>
     </message>
     <message>
-        <source>Time to %1</source>
-        <translation>目標%1までの時間</translation>
+        <source>Remove…</source>
+        <translation>削除…</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>時間</translation>
+        <source>Remove run #%1?</source>
+        <translation>実行#%1を削除しますか？</translation>
     </message>
     <message>
-        <source>Traffic to %1</source>
-        <translation>%1到達の通信量</translation>
+        <source>Remove these %1 runs?</source>
+        <translation>選択した%1件の実行を削除しますか？</translation>
     </message>
     <message>
-        <source>Distance from the true mean</source>
-        <translation>真の平均からのずれ</translation>
+        <source>This deletes %1 of curves and models for good.</source>
+        <translation>曲線とモデルのファイル（%1）が削除され、元に戻せません。</translation>
     </message>
     <message>
-        <source>Idle time</source>
-        <translation>待ち時間の割合</translation>
+        <source>Remove</source>
+        <translation>削除</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>不明</translation>
-    </message>
-    <message>
-        <source>The target is reached when two tests in a row meet it.</source>
-        <translation>テストで2回続けて目標以上になると、到達とみなします。</translation>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
     </message>
 </context>
 <context>
@@ -11179,10 +11369,128 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::RunPanel</name>
+    <message>
+        <source>Inspect model</source>
+        <translation>モデルを確認</translation>
+    </message>
+    <message>
+        <source>Was it luck?</source>
+        <translation>偶然ではないか</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>削除…</translation>
+    </message>
+    <message>
+        <source>Export model</source>
+        <translation>モデルをエクスポート</translation>
+    </message>
+    <message>
+        <source>Export CSV</source>
+        <translation>CSVをエクスポート</translation>
+    </message>
+    <message>
+        <source>Export workers</source>
+        <translation>PC別にエクスポート</translation>
+    </message>
+    <message>
+        <source>Repeat it with other seeds, on the simulated clock</source>
+        <translation>シードを変えて、シミュレーションで繰り返します</translation>
+    </message>
+    <message>
+        <source>Remove the highlighted runs from the list and from the disk</source>
+        <translation>選択した実行を、一覧とディスクから削除します</translation>
+    </message>
+    <message>
+        <source>Save the curves of the checked runs in one table</source>
+        <translation>チェックした実行の曲線を、1つの表に保存します</translation>
+    </message>
+    <message>
+        <source>Save the curves of each worker of the checked runs in one table</source>
+        <translation>チェックした実行のPC別の曲線を、1つの表に保存します</translation>
+    </message>
+    <message>
+        <source>The same in the %1 runs on these data: %2</source>
+        <translation>このデータの%1件に共通：%2</translation>
+    </message>
+    <message>
+        <source>The same in both: %1</source>
+        <translation>2件に共通：%1</translation>
+    </message>
+    <message>
+        <source>The same in all %1 runs: %2</source>
+        <translation>全%1件に共通：%2</translation>
+    </message>
+    <message>
+        <source>The runs take %1 on disk.</source>
+        <translation>ディスク使用量：%1</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::RunSession</name>
     <message>
         <source>No other PC is connected. Wait for them, or use this PC alone.</source>
         <translation>ほかのPCが接続されていません。接続を待つか、このPCだけで使ってください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RunTable</name>
+    <message>
+        <source>Distance from the true mean</source>
+        <translation>真の平均からのずれ</translation>
+    </message>
+    <message>
+        <source>Divergence</source>
+        <translation>ばらつき</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>replayed</source>
+        <translation>再現</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>実行</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>通信量</translation>
+    </message>
+    <message>
+        <source>All that the workers have sent.</source>
+        <translation>全PCが送信した量の合計です。</translation>
+    </message>
+    <message>
+        <source>Idle time</source>
+        <translation>待ち時間の割合</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>時間</translation>
+    </message>
+    <message>
+        <source>The target is reached when two tests in a row meet it.</source>
+        <translation>テストで2回続けて目標以上になると、到達とみなします。</translation>
+    </message>
+    <message>
+        <source>Time to %1</source>
+        <translation>目標%1までの時間</translation>
+    </message>
+    <message>
+        <source>Traffic to %1</source>
+        <translation>%1到達の通信量</translation>
+    </message>
+    <message>
+        <source>This run has other data. Select it to draw the runs on those.</source>
+        <translation>データが異なる実行です。選択すると、そのデータでの実行をグラフに表示します。</translation>
+    </message>
+    <message>
+        <source>A double click restores the settings, and F2 renames the run.</source>
+        <translation>ダブルクリックで設定を復元し、F2キーで名前を変更します。</translation>
     </message>
 </context>
 <context>
@@ -11624,8 +11932,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>目標%1</translation>
     </message>
     <message>
-        <source>%1 at %2 s</source>
-        <translation>%2秒時点で%1</translation>
+        <source>Zoomed. Reset</source>
+        <translation>ズームを解除</translation>
+    </message>
+    <message>
+        <source>The wheel or + and − zoom, dragging or Shift with the arrow keys pans, and 0 resets. A double click or Enter enlarges a chart.</source>
+        <translation>ホイールまたは+キーと−キーでズーム、ドラッグまたはShift+矢印キーで移動、0キーで元に戻します。ダブルクリックまたはEnterキーで、グラフを大きく表示します。</translation>
     </message>
 </context>
 <context>
@@ -11785,6 +12097,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Saved to %1.</source>
         <translation>保存しました：%1</translation>
+    </message>
+    <message>
+        <source>CSV of each &amp;worker…</source>
+        <translation>PC別のCSV(&amp;W)…</translation>
     </message>
 </context>
 <context>
