@@ -66,6 +66,7 @@ if [[ -x $bin/start_up ]]; then
     for workers in 64 256; do
         section "The map while all cores train, $workers workers" "${launcher[@]}" "$bin/window_latency" iid-reference "$workers"
     done
+    section 'The Lab with many runs, many workers and a long run' "${launcher[@]}" "$bin/lab_fluidity"
 fi
 if [[ -x $bin/bench_parts ]]; then
     section 'Simulated cluster: workers, numbers a worker (events a second); workers, threads (gradients a second)' \
