@@ -297,10 +297,6 @@
         <translation>すべて復旧し、再びつながりました。</translation>
     </message>
     <message>
-        <source>This PC’s processor is the limit. Use fewer workers or the simulated clock.</source>
-        <translation>このPCのCPU性能が上限です。台数を減らすか、シミュレーション時間を使ってください。</translation>
-    </message>
-    <message>
         <source>own model</source>
         <translation>自分のモデル</translation>
     </message>
@@ -431,6 +427,10 @@
     <message>
         <source>The exported model gets %1.</source>
         <translation>エクスポートするモデルは%1です。</translation>
+    </message>
+    <message>
+        <source>This PC’s processor is the limit. Use fewer workers, or set Pace to Simulated.</source>
+        <translation>このPCのCPU性能が上限です。台数を減らすか、「ペース」を「シミュレーション」にしてください。</translation>
     </message>
 </context>
 <context>
@@ -9694,10 +9694,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>メッセージの破棄</translation>
     </message>
     <message>
-        <source>The data bring a network, training settings, a target and a split that suit them.</source>
-        <translation>データを選ぶと、それに合ったモデル、学習の設定、目標、データ配分に切り替わります。</translation>
-    </message>
-    <message>
         <source>Data</source>
         <translation>データ</translation>
     </message>
@@ -9726,10 +9722,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ペース</translation>
     </message>
     <message>
-        <source>Your own</source>
-        <translation>独自の設定</translation>
-    </message>
-    <message>
         <source>IID: every worker gets a random part of the data.</source>
         <translation>IID：データをランダムに分けて、各PCに配ります。</translation>
     </message>
@@ -9748,6 +9740,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Each worker sees the points of one class.</source>
         <translation>各PCは、1つのクラスの点だけを持ちます。</translation>
+    </message>
+    <message>
+        <source>The data bring a model, training settings, a target and a split that suit them.</source>
+        <translation>データを選ぶと、それに合ったモデル、学習の設定、目標、データ配分に切り替わります。</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>独自の設定</translation>
     </message>
 </context>
 <context>
@@ -11200,10 +11200,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>どちらの方式も、データと障害は同じです。</translation>
     </message>
     <message>
-        <source>This PC could not keep the pace. For a fair race, use the simulated clock.</source>
-        <translation>このPCの処理が追いつきませんでした。公平に比べるには、シミュレーションを使ってください。</translation>
-    </message>
-    <message>
         <source>Speed ×%1</source>
         <translation>%1倍速</translation>
     </message>
@@ -11228,10 +11224,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>2つを順番に実行します。次は%1です。</translation>
     </message>
     <message>
-        <source>The next run has scheduled faults, which All settings can remove: %1.</source>
-        <translation>次の実行には、予定された障害があります：%1。「すべての設定」で削除できます。</translation>
-    </message>
-    <message>
         <source>%1 workers share this PC’s cores. Simulated gives each its own PC.</source>
         <translation>%1台のワーカーがこのPCのコアを共有します。「シミュレーション」では、それぞれに専用のPCを模擬します。</translation>
     </message>
@@ -11246,6 +11238,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>%1 on %2 cores</source>
         <translation>%2コアで%1</translation>
+    </message>
+    <message>
+        <source>This PC could not keep the pace. For a fair race, set Pace to Simulated.</source>
+        <translation>このPCの処理が追いつきませんでした。公平に比べるには、「ペース」を「シミュレーション」にしてください。</translation>
+    </message>
+    <message>
+        <source>Scheduled for the next run: %1. All settings can remove that.</source>
+        <translation>次の実行には、予定された障害があります：%1。「すべての設定」で削除できます。</translation>
     </message>
 </context>
 <context>
@@ -11345,16 +11345,16 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>選択した%1件の実行を削除しますか？</translation>
     </message>
     <message>
-        <source>This deletes %1 of curves and models for good.</source>
-        <translation>曲線とモデルのファイル（%1）が削除され、元に戻せません。</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>削除</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>This deletes all files of the run folders for good (%1).</source>
+        <translation>実行フォルダーのすべてのファイル（%1）が削除され、元に戻せません。</translation>
     </message>
 </context>
 <context>
@@ -11391,10 +11391,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>CSVをエクスポート</translation>
     </message>
     <message>
-        <source>Export workers</source>
-        <translation>PC別にエクスポート</translation>
-    </message>
-    <message>
         <source>Repeat it with other seeds, on the simulated clock</source>
         <translation>シードを変えて、シミュレーションで繰り返します</translation>
     </message>
@@ -11425,6 +11421,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>The runs take %1 on disk.</source>
         <translation>ディスク使用量：%1</translation>
+    </message>
+    <message>
+        <source>CSV per worker</source>
+        <translation>PC別のCSV</translation>
     </message>
 </context>
 <context>
@@ -11485,12 +11485,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1到達の通信量</translation>
     </message>
     <message>
-        <source>This run has other data. Select it to draw the runs on those.</source>
-        <translation>データが異なる実行です。選択すると、そのデータでの実行をグラフに表示します。</translation>
-    </message>
-    <message>
         <source>A double click restores the settings, and F2 renames the run.</source>
         <translation>ダブルクリックで設定を復元し、F2キーで名前を変更します。</translation>
+    </message>
+    <message>
+        <source>This run has other data. Select it to draw the runs that use its data.</source>
+        <translation>データが異なる実行です。選択すると、そのデータでの実行をグラフに表示します。</translation>
     </message>
 </context>
 <context>
@@ -11932,12 +11932,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>目標%1</translation>
     </message>
     <message>
-        <source>Zoomed. Reset</source>
-        <translation>ズームを解除</translation>
-    </message>
-    <message>
         <source>The wheel or + and − zoom, dragging or Shift with the arrow keys pans, and 0 resets. A double click or Enter enlarges a chart.</source>
         <translation>ホイールまたは+キーと−キーでズーム、ドラッグまたはShift+矢印キーで移動、0キーで元に戻します。ダブルクリックまたはEnterキーで、グラフを大きく表示します。</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>ズームを解除</translation>
     </message>
 </context>
 <context>

@@ -141,7 +141,7 @@ void LabControls::addChoices()
     connect(m_example, &QComboBox::activated, this, [this](int index) { m_lab.load(m_examples[std::size_t(index)]); });
     addRow(LabControl::example, tr("Example"), m_example);
 
-    m_data->setToolTip(tr("The data bring a network, training settings, a target and a split that suit them."));
+    m_data->setToolTip(tr("The data bring a model, training settings, a target and a split that suit them."));
     connect(m_data, &ChoiceBox::aboutToShowList, this,
             &LabControls::refreshData);  // Data may have been imported since.
     connectChoice(m_data, [&settings](const QVariant& id) { return settings.withData(id.toString().toStdString()); });
@@ -412,7 +412,7 @@ void LabControls::refreshChoices()
     };
     const Scenario& next = m_lab.settings().scenario();
     const bool hasOwnData = dataIdOf(next) == dataIdOf(m_lab.settings().experiment().scenario());
-    m_example->setPlaceholderText(hasOwnData ? scenarioTitle(next) : tr("Your own"));
+    m_example->setPlaceholderText(hasOwnData ? scenarioTitle(next) : tr("Custom"));
     select(m_example, next.name);
     select(m_protocol, next.protocol.id);
     select(m_rival, m_lab.settings().rivalProtocol());

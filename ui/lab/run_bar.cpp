@@ -84,7 +84,7 @@ QStringList raceBarNotes(const LabRun& first, const LabRun& second)
             notes << RunBar::tr("The two runs met different faults.");
         }
     } else if (first.hasFallenBehind() || second.hasFallenBehind()) {
-        notes << RunBar::tr("This PC could not keep the pace. For a fair race, use the simulated clock.");
+        notes << RunBar::tr("This PC could not keep the pace. For a fair race, set Pace to Simulated.");
     }
     if (!first.summary) {  // These make room for the answer.
         for (const LocalizedText& note : first.raceNotes) {
@@ -292,7 +292,7 @@ QStringList RunBar::notes() const
     // The sidebar does not show the faults that a file or a restored run has brought along.
     const QStringList scheduled = RunTexts::faultLabels(m_lab.settings().scenario());
     if (!scheduled.isEmpty() && !m_lab.control().isActive()) {
-        found << tr("The next run has scheduled faults, which All settings can remove: %1.")
+        found << tr("Scheduled for the next run: %1. All settings can remove that.")
                      .arg(scheduled.join(RunTexts::tr(", ", "between the differences of a run")));
     }
     const int workers = effectiveWorkerCount(scenario);

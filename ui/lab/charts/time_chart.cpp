@@ -81,7 +81,7 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     : QChartView(parent),
       m_labelWidth(labelWidth),
       m_magnification(magnification),
-      m_reset(new QPushButton(tr("Zoomed. Reset"), this)),
+      m_reset(new QPushButton(tr("Reset zoom"), this)),
       m_timeAxis(new QValueAxis(this)),
       m_valueAxis(new QValueAxis(this))
 {

@@ -190,7 +190,7 @@ void RunList::askToRemove()
         question = tr("Remove these %1 runs?").arg(runs.size());
     }
     if (const std::uint64_t bytes = m_lab.history().diskBytes(runs); bytes > 0) {
-        question += u' ' + tr("This deletes %1 of curves and models for good.").arg(byteCountText(bytes));
+        question += u' ' + tr("This deletes all files of the run folders for good (%1).").arg(byteCountText(bytes));
     }
     if (confirmAction(this, question, tr("Remove"), tr("Cancel"))) {
         m_lab.history().remove(runs);

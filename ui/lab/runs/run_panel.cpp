@@ -26,7 +26,7 @@ RunPanel::RunPanel(LabSession& lab, QWidget* parent)
       m_remove(new QPushButton(tr("Remove…"), this)),
       m_exportModel(new QPushButton(tr("Export model"), this)),
       m_exportCsv(new QPushButton(tr("Export CSV"), this)),
-      m_exportWorkers(new QPushButton(tr("Export workers"), this))
+      m_exportWorkers(new QPushButton(tr("CSV per worker"), this))
 {
     for (QLabel* label : {m_shared, m_disk}) {
         label->setTextFormat(Qt::PlainText);

@@ -68,7 +68,7 @@ std::optional<double> numericSetting(const LabRun& run, const std::string& key)
 QString rowNameOf(const LabRun& run)
 {
     const QString name = run.name.isEmpty() && run.isReplay ? RunTable::tr("replayed") : run.name;
-    return RunTexts::numbered(run, name).trimmed();
+    return name.isEmpty() ? QStringLiteral("#%1").arg(run.number) : RunTexts::numbered(run, name);
 }
 
 }  // namespace
@@ -235,7 +235,7 @@ QVariant RunTable::data(const QModelIndex& index, int role) const
         return isComparable(run) ? theme().ink : theme().muted;
     case Qt::ToolTipRole:
         if (!isComparable(run)) {
-            return tr("This run has other data. Select it to draw the runs on those.");
+            return tr("This run has other data. Select it to draw the runs that use its data.");
         }
         return tr("A double click restores the settings, and F2 renames the run.");
     default:

@@ -3,7 +3,9 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/scenario/fields.h"
+#include "ui/common/language.h"
 #include "ui/lab/session/examples.h"
+#include "ui/lab/session/run_comparison.h"
 
 #include <QFileInfo>
 #include <QSettings>
@@ -41,7 +43,10 @@ std::optional<ScenarioDocument> builtInRecipe(const std::string& id)
         return std::nullopt;
     }
     // With another protocol and other workers, it is no longer the example, and does not ask its question.
-    Settings changes = {"dataset.id=" + id, "name=" + id, "title={}", "description={}"};
+    Scenario renamed;
+    renamed.dataset.id = id;
+    renamed.title = {{Language::current().toStdString(), RunComparison::dataName(renamed).toStdString()}};
+    Settings changes = {"dataset.id=" + id, "name=" + id, "title=" + fieldValue(renamed, "title"), "description={}"};
     changes.insert(changes.end(), recipe.changes.begin(), recipe.changes.end());
     const Result<ScenarioDocument> changed = bundled->with(changes);
     return changed ? std::optional(*changed) : std::nullopt;

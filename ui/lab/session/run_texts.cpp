@@ -305,7 +305,7 @@ QString RunTexts::shortName(const LabRun& run)
 
 QString RunTexts::numbered(const LabRun& run, const QString& text)
 {
-    return run.stepName.empty() ? QStringLiteral("#%1 %2").arg(QString::number(run.number), text) : text;
+    return run.stepName.empty() ? QStringLiteral("#%1: %2").arg(QString::number(run.number), text) : text;
 }
 
 QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
@@ -475,7 +475,7 @@ QString RunTexts::state(const LabRun& run)
         return tr("Slowed down: %1.").arg(names(run.scenario, slow));
     }
     if (run.lacksCpu()) {
-        return tr("This PC’s processor is the limit. Use fewer workers or the simulated clock.");
+        return tr("This PC’s processor is the limit. Use fewer workers, or set Pace to Simulated.");
     }
     const auto hasJustEnded = [&status](const FaultInstance& each) {
         return !isSetting(each.fault) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
