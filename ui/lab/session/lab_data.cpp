@@ -32,7 +32,7 @@ std::optional<ScenarioDocument> builtInRecipe(const std::string& id)
     static const std::map<std::string, BuiltInRecipe> recipes = {
         {"fashion-mnist", {"lab-full-speed"}},
         {"mnist", {"lab-full-speed", {"evaluation.goal=0.95"}}},
-        {"cifar-10", {"lab-full-speed", {"evaluation.goal=0.45"}}},
+        {"cifar-10", {"lab-full-speed", {"model.id=small-cnn", "evaluation.goal=0.5"}}},
         {"stripes", {"lab-full-speed", {"model.id=mlp", "evaluation.goal=0.9"}}},
         {"digits", {"lab-unreliable-network"}},
         {"surface", {"lab-factories"}},
