@@ -5,6 +5,7 @@
 #include "engine/report/report.h"
 #include "tests/support/programs.h"
 #include "tests/support/seeds.h"
+#include "tests/ui/support/run_rows.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/lab/playground/drawing_dialog.h"
 #include "ui/lab/session/examples.h"
@@ -17,7 +18,6 @@
 #include <QRandomGenerator>
 #include <QSlider>
 #include <QSpinBox>
-#include <QTableWidget>
 
 namespace test_lab_journeys {
 
@@ -302,7 +302,7 @@ void TestLabJourneys::aStoppedRunHasNotMissedItsTarget()
     click(window(), "Stop");
     waitForEnd();
     QVERIFY(user::visibleText(window()).contains("GoSGD: stopped before 90"));
-    QCOMPARE(user::control<QTableWidget>(window(), "Runs").item(0, 2)->text(), QString("stopped early"));
+    QCOMPARE(RunRows(window()).cell(0, "Time to"), QString("stopped early"));
 }
 
 void TestLabJourneys::aFolderKeepsTheTuningOfOtherProtocols()

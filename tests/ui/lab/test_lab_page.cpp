@@ -6,11 +6,13 @@
 #include "engine/scenario/parser.h"
 #include "tests/support/random_settings.h"
 #include "tests/support/seeds.h"
+#include "tests/ui/support/run_rows.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/charts/lab_charts.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/charts/timeline.h"
 #include "ui/lab/lab_page.h"
@@ -25,7 +27,6 @@
 #include <QSettings>
 #include <QSlider>
 #include <QSpinBox>
-#include <QTableWidget>
 #include <QTemporaryDir>
 #include <QToolTip>
 #include <QtTest>
@@ -56,7 +57,7 @@ class TestLabPage : public QObject {
         return user::control<TimeChart>(*m_page, name).figure();
     }
     [[nodiscard]] WorkerMap& map() const { return user::control<WorkerMap>(*m_page, "Map of the workers"); }
-    [[nodiscard]] QTableWidget& runs() const { return user::control<QTableWidget>(*m_page, "Runs"); }
+    [[nodiscard]] RunRows runs() const { return RunRows(*m_page); }
     [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*m_page).contains(text); }
 
     void startAndWaitForAScore()
@@ -107,7 +108,8 @@ private Q_SLOTS:
         for (const LabRunPtr& run : m_lab->history().shownRuns()) {
             QCOMPARE(run->scenario.clock, Clock::live);
         }
-        QVERIFY(runs().isColumnHidden(4) && !user::findIn<QComboBox>(*m_page, "Speed"));
+        QVERIFY(!runs().titles().contains("Idle time"));
+        QVERIFY(!user::findIn<QComboBox>(*m_page, "Speed"));
         QVERIFY(user::findIn<Timeline>(*m_page, "Timeline") == nullptr);  // Neither of the two ever waits.
         QCOMPARE(m_lab->history().selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
@@ -155,30 +157,30 @@ private Q_SLOTS:
         m_lab->load(
             *bundledScenario("playground")
                  ->with({"stop.seconds=300", "workers.step_ms=250", "evaluation.every_s=10", "recording.every_s=10"}));
-        user::choose(*m_page, "Speed", "Full speed");
+        user::choose(*m_page, "Speed", "Speed max.");
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().endedRuns().size() == 2, kPatienceMs);
         const LabRunPtr run = m_lab->history().selected();
-        QVERIFY(shows("With GoSGD, the workers reached 90 %") && shows(byteCountText(run->toTarget()->bytes)));
-        QVERIFY(shows("Alone, the workers ended at") && !shows("keep the pace"));
+        QVERIFY(shows("GoSGD reached 90 %"));
+        QVERIFY(shows(byteCountText(run->toTarget()->bytes)));
+        QVERIFY(shows("Local only ended at"));
+        QVERIFY(!shows("keep the pace"));
         const QSignalSpy asked(m_page.get(), &LabPage::repeatsRequested);
         QCOMPARE(m_lab->settings().setField("protocol.probability", "0.9"), QString());
         user::click(*m_page, "Was it luck?");
         QVERIFY(asked.size() == 1 && m_lab->shownSetup().run == run);
 
         const auto& accuracy = user::control<TimeChart>(*m_page, "Accuracy");
-        const QPoint nearTop(accuracy.width() / 2, 30);
-        QHelpEvent resting(QEvent::ToolTip, nearTop, accuracy.mapToGlobal(nearTop));
-        QApplication::sendEvent(accuracy.viewport(), &resting);
+        user::pointAt(*accuracy.viewport(), QPoint(accuracy.width() / 2, 30));
         QVERIFY(QToolTip::text().contains("#1") && QToolTip::text().contains('%'));
-        QVERIFY(accuracy.toolTipAt(QPointF(1.0, 1.0)).isEmpty());
-        accuracy.parentWidget()->actions().constFirst()->trigger();
+        m_page->findChild<LabCharts*>()->actions().constFirst()->trigger();
         QVERIFY(QGuiApplication::clipboard()->image().width() > 2 * accuracy.width());
 
         QCOMPARE(m_lab->settings().setField("workers.count", "4"), QString());
-        QCOMPARE(runs().rowCount(), 2);
+        QCOMPARE(m_lab->drawnRuns().size(), std::size_t{2});
         QCOMPARE(m_lab->settings().setField("dataset.points.shape", R"("rings")"), QString());
-        QCOMPARE(runs().rowCount(), 0);
+        QVERIFY(chart("Accuracy").lines.empty());
+        QCOMPARE(runs().count(), 2);
     }
 
     void aMuchBetterExportedModelIsMentioned()
@@ -194,7 +196,7 @@ private Q_SLOTS:
             run.add(update);
             run.summary.emplace().final = record;
             run.summary->outcome = RunState::finished;
-            return RunTexts::state(run);
+            return RunTexts::state(run) + RunTexts::notes(run).join(u' ');
         };
         QVERIFY(sentenceWith(0.96).contains("76.0 %") && sentenceWith(0.96).contains("96.0 %"));
         QVERIFY(!sentenceWith(0.77).contains("export"));
@@ -212,7 +214,7 @@ private Q_SLOTS:
         stop();
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().selected()->scenario.network.packetLoss, 0.1);
-        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 GoSGD, 10 % packet loss", kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(runs().cell(0, "Packet loss"), "10 %", kPatienceMs);
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -236,12 +238,12 @@ private Q_SLOTS:
         QVERIFY(!rounds.isEnabled());
     }
 
-    void theClockHasRoomForItsJapaneseName()
+    void thePaceHasRoomForItsJapaneseName()
     {
         constexpr int kArrowAndPadding = 48;
-        const auto& clock = user::control<QComboBox>(*m_page, "Clock");
-        QTRY_VERIFY_WITH_TIMEOUT(clock.width() >= clock.fontMetrics().horizontalAdvance(QString("シミュレーション")) +
-                                                      kArrowAndPadding,
+        const auto& pace = user::control<QComboBox>(*m_page, "Pace");
+        QTRY_VERIFY_WITH_TIMEOUT(pace.width() >= pace.fontMetrics().horizontalAdvance(QString("シミュレーション")) +
+                                                     kArrowAndPadding,
                                  kPatienceMs);
     }
 
@@ -290,10 +292,9 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
-        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "#2 Local only", kPatienceMs);
-        QCOMPARE(runs().item(1, 0)->text(), "#1 GoSGD");
-        QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
-        runs().selectRow(1);
+        QTRY_COMPARE_WITH_TIMEOUT(runs().cells("Protocol"), QStringList({"Local only", "GoSGD"}), kPatienceMs);
+        QVERIFY(chart("Accuracy").lines.front().colorRole != chart("Accuracy").lines.back().colorRole);
+        runs().click(1);
         QCOMPARE(m_lab->history().selected()->number, 1);
         QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2 Local only"));
     }
@@ -302,21 +303,23 @@ private Q_SLOTS:
     {
         startAndWaitForAScore();
         stop();
-        const LabSession::Snapshot before = m_lab->snapshot();
+        const LabSettings::State before = m_lab->settings().state();
         m_lab->load(labExamples().back());
-        QCOMPARE(runs().rowCount(), 0);
+        QVERIFY(m_lab->drawnRuns().empty());
         m_lab->restore(before);
-        QCOMPARE(runs().rowCount(), 1);
+        QCOMPARE(m_lab->drawnRuns().size(), std::size_t{1});
     }
 
-    void anotherExampleForgetsTheRunsOfThisOne()
+    void anotherExampleStartsWhileTheLastRunIsSaved()
     {
         startAndWaitForAScore();
         user::click(*m_page, "Stop");
         user::choose(*m_page, "Example", "Averaging");
         user::click(*m_page, "Start");  // The earlier run may still be saving.
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->hasStarted(), kPatienceMs);
-        QCOMPARE(m_lab->history().runs().front()->scenario.workload, Workload::averaging);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress(), kPatienceMs);
+        QCOMPARE(m_lab->drawnRuns().front()->scenario.workload, Workload::averaging);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().runs().front()->summary, kPatienceMs);
+        QCOMPARE(m_lab->history().runs().front()->scenario.workload, Workload::training);
     }
 
     void theNextRunStartsWhileTheStoppedOnesAreSaved()
@@ -332,7 +335,8 @@ private Q_SLOTS:
             QCOMPARE(readRunFolder(run->folder.toStdString())->summary->outcome, RunState::stopped);
             QCOMPARE(run->latest().scored->metrics.testAccuracy, run->summary->score);
         }
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().runs().size() == 4 && m_lab->runInProgress(), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress(), kPatienceMs);
+        QCOMPARE(m_lab->history().selected()->number, 3);
     }
 
     void aRunThatOutlivesItsLabIsSaved()
@@ -345,15 +349,17 @@ private Q_SLOTS:
         QCOMPARE(readRunFolder(folder)->summary->outcome, RunState::stopped);
     }
 
-    void draggingAcrossAChartShowsThatMoment()
+    void pointingAtAChartShowsThatMoment()
     {
         startAndWaitForAScore();
         user::click(*m_page, "Crash");
         QTRY_VERIFY_WITH_TIMEOUT(map().describe(2).front() != "C", kPatienceMs);
-        QWidget* view = user::control<TimeChart>(*m_page, "Training loss").viewport();
-        QTest::mousePress(view, Qt::LeftButton, {}, {1, 20});
+        auto& losses = user::control<TimeChart>(*m_page, "Training loss");
+        for (int step = 0; step < 40; ++step) {
+            QTest::keyClick(&losses, Qt::Key_Left);
+        }
         QCOMPARE(map().describe(2).front(), "C");
-        QTest::mouseRelease(view, Qt::LeftButton);
+        user::pointAwayFrom(*losses.viewport());
         QVERIFY(map().describe(2).front() != "C");
     }
 
@@ -380,12 +386,12 @@ private Q_SLOTS:
         user::click(*m_page, "Disconnect");
         QTRY_VERIFY_WITH_TIMEOUT(hasFaults(status()), kPatienceMs);
         stop();
-        const QString score = runs().item(0, 1)->text();
+        const QString score = runs().cell(0, "Accuracy");
         const QString folder = m_lab->history().selected()->folder;
         m_lab->restoreSettings();
         m_lab->openFolder(folder);
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
-        QCOMPARE(runs().item(0, 1)->text(), score);
+        QCOMPARE(runs().cell(0, "Accuracy"), score);
         QCOMPARE(chart("Accuracy").faultSpans.size(), std::size_t{1});
         QCOMPARE(m_lab->settings().scenario().name, "small");
     }
@@ -497,7 +503,7 @@ private Q_SLOTS:
                                 random() % 2 == 0 ? Qt::Key_End : Qt::Key_Home);
             },
             [&] { QTest::keyClick(&user::control<TimeChart>(*m_page, "Training loss"), Qt::Key_Left); },
-            [&] { runs().selectRow(int(random() % 4)); }};
+            [&] { runs().view().selectRow(int(random() % 4)); }};
         for (int i = 0; i < 400; ++i) {
             if (i % 3 == 0) {
                 pick(actions)();
@@ -513,7 +519,7 @@ private Q_SLOTS:
 
     void aRaceGivesBothTheSameFaultsAndCanBeReplayed()
     {
-        user::choose(*m_page, "Clock", "Simulated");
+        user::choose(*m_page, "Pace", "Simulated");
         user::choose(*m_page, "Race against", "Synchronous: All-reduce SGD");
         startAndWaitForAScore();
         const std::vector<LabRunPtr> race = m_lab->history().shownRuns();
@@ -532,11 +538,11 @@ private Q_SLOTS:
         stop();
         QCOMPARE(race[0]->faults().back().fault, race[1]->faults().back().fault);
         QCOMPARE(race[0]->faults().back().endedS, race[1]->faults().back().endedS);
-        QVERIFY(race[0]->shareWaited() == 0.0 && race[1]->shareWaited() > 0.1);
+        QVERIFY(race[0]->shareWaited == 0.0 && race[1]->shareWaited > 0.1);
 
         user::click(*m_page, "Replay");
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_lab->history().runs().size() == 4 && status().timeS > race[0]->latest().status.timeS + 0.3, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected()->isReplay, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(status().timeS > race[0]->latest().status.timeS + 0.3, kPatienceMs);
         for (std::size_t i = 0; i < race.size(); ++i) {
             const SeriesBuffer& losses = race[i]->curves().trainLoss;
             QCOMPARE(m_lab->history().shownRuns()[i]->curves().trainLoss.at(losses.size() - 2),
@@ -546,7 +552,7 @@ private Q_SLOTS:
 
     void everyExampleAsksAQuestionAndKeepsItsRival()
     {
-        QCOMPARE(labExamples().size(), std::size_t{6});
+        QCOMPARE(labExamples().size(), std::size_t{7});
         for (const ScenarioDocument& example : labExamples()) {
             user::choose(*m_page, "Example", scenarioTitle(example.scenario()));
             QVERIFY(shows(scenarioDescription(example.scenario())) && shows("?"));
@@ -554,7 +560,9 @@ private Q_SLOTS:
             m_lab->settings().save();
             LabSession next(m_loader);
             next.restoreSettings();
-            QVERIFY(findProtocol(next.settings().rivalProtocol()) != nullptr);
+            // A rival would double the wait for the answer at full speed, where the two run in turn.
+            const bool hasRival = findProtocol(next.settings().rivalProtocol()) != nullptr;
+            QCOMPARE(hasRival, paceOf(example.scenario()) != RunPace::fullSpeed);
         }
     }
 
@@ -582,8 +590,8 @@ private Q_SLOTS:
                                   {"at_s": 1.5, "kind": "crash", "workers": [2]}])"}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
-        QCOMPARE(runs().item(0, 0)->text(), "#1 Update gossip, 10 % dropped messages and 2 more");
-        QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().item(0, 2)->text()).hasMatch());
+        QVERIFY(shows("10 % dropped messages and 2 more"));
+        QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().cell(0, "Time to")).hasMatch());
     }
 
     void theTimelineCountsOnlyTheWaitsThatItShows()
@@ -593,7 +601,7 @@ private Q_SLOTS:
                        R"(faults=[{"at_s": 0, "kind": "slow", "workers": [1], "factor": 10, "for_s": 1}])"}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
-        QVERIFY(m_lab->history().selected()->shareWaited() > 0.2);
+        QVERIFY(m_lab->history().selected()->shareWaited > 0.2);
         QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription().section(" in the last ", 0, 0),
                  "All-reduce SGD: 0 % waiting");
     }
@@ -618,39 +626,13 @@ private Q_SLOTS:
         QVERIFY(image != blank);
     }
 
-    void onlyTheLatestUnsavedRunsKeepTheirFolders()
+    void aTemporaryRunLeavesNoFolder()
     {
-        setRunsFolder(m_folder.filePath("pruned"));
-        const ScenarioDocument brief = *ScenarioDocument::parse(R"({"workload": "averaging", "stop": {"steps": 8}})");
-        const auto finishedFolder = [&] {
-            m_lab->load(brief);
-            m_lab->start();
-            const bool hasEnded = QTest::qWaitFor(
-                [&] { return m_lab->history().selected() && m_lab->history().selected()->summary; }, kPatienceMs);
-            return hasEnded ? m_lab->history().selected()->folder : QString();
-        };
-        const QString ofCommandLine = runsFolder() + "/averaging-20260101T000000Z";
-        (*Run::start(brief.scenario(), nullptr, {.folder = ofCommandLine.toStdString()}))->wait();
-        const QString inUse = finishedFolder();
-        const LabRunPtr stillUsed = m_lab->history().selected();
-        const QString opened = finishedFolder();
-        m_lab->openFolder(opened);
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && !m_lab->history().selected()->engine &&
-                                     !m_lab->control().isActive(),
-                                 kPatienceMs);
-        QFile notes(finishedFolder() + "/notes.txt");
-        QVERIFY(notes.open(QIODevice::WriteOnly));
-        QVERIFY(notes.setFileTime(QDateTime::currentDateTime().addSecs(60), QFile::FileModificationTime));
-        for (int i = 0; i < kMaxUnsavedRuns + 3; ++i) {
-            finishedFolder();
-        }
-        BackgroundJob::waitForPendingWork();
-        QVERIFY(QFile::exists(ofCommandLine) && QFile::exists(inUse) && QFile::exists(opened) && notes.exists());
-        const qsizetype withTheShownOne = 4 + kMaxUnsavedRuns + 1;
-        QCOMPARE(QDir(runsFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size(), withTheShownOne);
-
-        m_lab->control().setRunsTemporary(true);
-        const QString temporary = finishedFolder();
+        m_lab->setRunsTemporary(true);
+        m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging", "stop": {"steps": 8}})"));
+        m_lab->start();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_lab->history().endedRuns().empty(), kPatienceMs);
+        const QString temporary = m_lab->history().selected()->folder;
         QVERIFY(QFile::exists(temporary + "/summary.json") && !temporary.startsWith(runsFolder()));
         m_page.reset();
         m_lab.reset();
@@ -696,8 +678,8 @@ private Q_SLOTS:
         startAndWaitForAScore();
         stop();
         user::choose(*m_page, "Example", "Three factories");
-        QCOMPARE(runs().rowCount(), 1);
-        QCOMPARE(runs().item(0, 0)->text(), "#1 EASGD");
+        QCOMPARE(runs().count(), 1);
+        QCOMPARE(chart("Accuracy").lines.back().name.str(), std::string("#1 EASGD"));
     }
 
     void aLoneFactoryKeepsItsOwnClasses()

@@ -6,7 +6,7 @@
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/charts/lab_charts.h"
+#include "ui/lab/charts/time_chart.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/map/worker_map.h"
 #include "ui/lab/playground/drawing_dialog.h"
@@ -109,7 +109,9 @@ private Q_SLOTS:
         QVERIFY(agreement(2, alone) > 0.9 && agreement(2, together) < 0.75);
 
         m_lab->history().select(race[0]);
-        Q_EMIT m_page->findChild<LabCharts*>()->timePicked(0.0);
+        for (int step = 0; step < 40; ++step) {
+            QTest::keyClick(&user::control<TimeChart>(*m_page, "Accuracy"), Qt::Key_Left);
+        }
         QVERIFY(agreement(2, together) < 0.75);
     }
 
@@ -161,10 +163,10 @@ private Q_SLOTS:
 
     void otherPointsStartTheRunAnew()
     {
+        user::choose(*m_page, "Split", "By class");
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress(), kPatienceMs);
         user::click(*m_page, "Rings");
-        user::click(*m_page, "Class");
         const auto runsTheChoice = [this] {
             const DatasetSpec& dataset = m_lab->shownScenario().dataset;
             return dataset.points.shape == PointsShape::rings && dataset.partition.kind == PartitionKind::labels;

@@ -33,7 +33,7 @@ class TestRuleTab : public QObject {
     {
         QStringList names;
         for (const LabRunPtr& run : m_rig.lab().history().runs()) {
-            names << RunTexts::name(*run);
+            names << RunTexts::shortName(*run);
         }
         return names;
     }
@@ -81,6 +81,7 @@ private Q_SLOTS:
     {
         QVERIFY(QTest::qWaitForWindowActive(&window()));
         m_rig.lab().load(ScenarioDocument(endlessScenario()));
+        m_rig.lab().history().remove(m_rig.lab().history().endedRuns());
         QVERIFY(!user::findIn<QPushButton>(window(), "Rule"));
         user::choose(window(), "Protocol", "Your rule");
         QCOMPARE(editor().toPlainText().toStdString(), ruleExamples().front().text);
@@ -116,7 +117,8 @@ private Q_SLOTS:
             startWithTheKeyboard();
             QVERIFY(!showsEditor());
         }
-        QCOMPARE(runNames(), QStringList({"Your rule, version 1", "Your rule, version 2", "GoSGD"}));
+        QCOMPARE(runNames(),
+                 QStringList({"Your rule, version 1", "Your rule, version 2", "Your rule, version 2", "GoSGD"}));
         user::click(window(), "Rule");
         pick("Versions…", "Your rule, version 1");
         QCOMPARE(editor().toPlainText(), idleRule(1));

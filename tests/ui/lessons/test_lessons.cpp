@@ -404,7 +404,7 @@ void TestLessons::overlappingFaultsAreShadedOnce()
 {
     const auto imageWith = [](std::size_t faults) {
         TimeChart chart("Accuracy", 0);
-        chart.hideFaultLabels();
+        chart.setLabeling(0, false);
         chart.resize(300, 200);
         report::LineFigure content;
         content.faultSpans.assign(faults, {{}, report::ColorRole::cut, 0.25, 0.75});

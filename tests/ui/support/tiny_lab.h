@@ -39,7 +39,11 @@ public:
         m_lab.load(gossip::ScenarioDocument(scenario));
         m_lab.settings().setRivalProtocol(rival);
         m_lab.start();
-        return waitFor([](const LabRun& run) { return run.summary.has_value(); });
+        const LabRunPtr first = waitFor([](const LabRun& run) { return run.summary.has_value(); });
+        if (!rival.empty()) {  // At full speed, the rival starts only now.
+            waitFor([&first](const LabRun&) { return !first->opponent.expired() && first->opponent.lock()->summary; });
+        }
+        return first;
     }
 
     /// Returns a run whose first evaluation is in its folder, and that outlasts any test.

@@ -4,8 +4,10 @@
 #include "tests/support/patience.h"
 
 #include <QAbstractButton>
+#include <QApplication>
 #include <QComboBox>
 #include <QLabel>
+#include <QMouseEvent>
 #include <QTest>
 #include <QTextDocument>
 #include <QTextDocumentFragment>
@@ -61,6 +63,19 @@ inline void choose(const QWidget& parent, const QString& name, const QString& it
     }
     box.setCurrentIndex(index);
     Q_EMIT box.activated(index);
+}
+
+/// Moves the pointer to \p position within \p widget. Unlike QTest::mouseMove(), it works whichever window is on top.
+inline void pointAt(QWidget& widget, const QPointF& position, Qt::MouseButtons held = Qt::NoButton)
+{
+    QMouseEvent move(QEvent::MouseMove, position, widget.mapToGlobal(position), Qt::NoButton, held, {});
+    QApplication::sendEvent(&widget, &move);
+}
+
+inline void pointAwayFrom(QWidget& widget)
+{
+    QEvent leave(QEvent::Leave);
+    QApplication::sendEvent(&widget, &leave);
 }
 
 /// Returns the plain texts of all visible labels, one per line.
