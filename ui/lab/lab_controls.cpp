@@ -211,7 +211,7 @@ Result<LabSettings::State> LabControls::withProtocol(const std::string& id) cons
 {
     const std::string earlier = m_lab.settings().scenario().protocol.id;
     GOSSIP_TRY_ASSIGN(LabSettings::State next, m_lab.settings().withProtocol(id));
-    if (isRace() && earlier != kRuleId && id == kRuleId) {
+    if (isRace() && !next.isRivalChosen && earlier != kRuleId && id == kRuleId) {
         next.rival = earlier;  // A new rule has to show what it gains over the protocol that it replaces.
     }
     return next;

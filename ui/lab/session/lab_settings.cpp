@@ -261,6 +261,7 @@ std::string LabSettings::rivalProtocol() const
 void LabSettings::setRivalProtocol(const std::string& id)
 {
     m_state.rival = id;
+    m_state.isRivalChosen = true;
     Q_EMIT adjusted();
 }
 

@@ -61,7 +61,8 @@ public:
         std::string rival = {};  ///< As the user chose it, even if rivalProtocol() is empty.
         /// The document before the number of workers was changed, which still has the faults of the removed ones.
         std::optional<ScenarioDocument> unresized = {};
-        double stepMs = 0.0;  ///< The step time that the document had before it went to full speed.
+        double stepMs = 0.0;         ///< The step time that the document had before it went to full speed.
+        bool isRivalChosen = false;  ///< False while the rival is the one that came with the experiment.
     };
     [[nodiscard]] const State& state() const { return m_state; }
 
