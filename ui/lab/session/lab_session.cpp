@@ -172,6 +172,12 @@ QString LabSession::restoreSettingsOf(const LabRunPtr& run)
         state.rival = opponent->scenario.protocol.id;
     }
     restore(state);
+    // A document with the first example of a rule counts as having none, and has just been given the latest one.
+    for (const LabRunPtr& each : {run->opponent.lock(), run}) {
+        if (each && each->rule) {
+            static_cast<void>(m_rules.replace(*each->rule));  // It is valid, because it has run.
+        }
+    }
     m_history.select(run);
     return {};
 }
