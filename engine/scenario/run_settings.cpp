@@ -93,6 +93,11 @@ RunSettings settingsInEffect(const Scenario& scenario)
         }
     }
     settings["faults"] = fieldValue(used, "faults");
+    for (const char* key : {"workers.speed", "topology_changes"}) {  // No form has a field for these.
+        if (hasEffect(used, key)) {
+            settings[key] = fieldValue(used, key);
+        }
+    }
     settings[kDataSetting] = dataSettingOf(used);
     settings[kPaceSetting] = paceSettingOf(used);
     if (used.workload == Workload::training) {
