@@ -64,7 +64,14 @@ std::string dataKeyOf(const Scenario& scenario)
             key += fieldValue(scenario, field.path) + ',';
         }
     }
-    return key + fieldValue(scenario, scenario.dataset.isPoints() ? "dataset.points.drawn" : "dataset.import.classes");
+    if (scenario.dataset.isPoints()) {
+        return key + fieldValue(scenario, "dataset.points.drawn");
+    }
+    // No form has a field for these choices of the import.
+    for (const char* choice : {"classes", "crop", "levels", "columns", "exclude", "leave_out", "corrections"}) {
+        key += fieldValue(scenario, std::string("dataset.import.") + choice) + ',';
+    }
+    return key;
 }
 
 void LabRun::add(const RunUpdate& update)
