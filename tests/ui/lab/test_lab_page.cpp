@@ -296,7 +296,7 @@ private Q_SLOTS:
         QVERIFY(chart("Accuracy").lines.front().colorRole != chart("Accuracy").lines.back().colorRole);
         runs().click(1);
         QCOMPARE(m_lab->history().selected()->number, 1);
-        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2 Local only"));
+        QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2: Local only"));
     }
 
     void anExperimentThatWasSetAsideKeepsItsRuns()
@@ -679,7 +679,7 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Example", "Three factories");
         QCOMPARE(runs().count(), 1);
-        QCOMPARE(chart("Accuracy").lines.back().name.str(), std::string("#1 EASGD"));
+        QCOMPARE(chart("Accuracy").lines.back().name.str(), std::string("#1: EASGD"));
     }
 
     void aLoneFactoryKeepsItsOwnClasses()

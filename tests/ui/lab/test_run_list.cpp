@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests how the Lab tells its runs apart, in the list, on the curves and in the exported tables.
+// Labels: threads
+#include "tests/ui/support/lab_rig.h"
+#include "tests/ui/support/python_csv.h"
+#include "ui/lab/session/examples.h"
+#include "ui/lab/session/run_colors.h"
+
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QSlider>
+#include <QTimer>
+
+namespace test_run_list {
+
+using namespace gossip;
+using namespace gossip::ui;
+using user::kPatienceMs;
+
+namespace {
+
+/// Returns the values that \p column takes in the rows of \p run, each time that it changes.
+QStringList courseOf(const QList<test::CsvRow>& rows, int run, const QString& column)
+{
+    QStringList values;
+    for (const test::CsvRow& row : rows) {
+        const bool hasChanged = values.isEmpty() || values.back() != row[column];
+        if (row["run"].toInt() == run && hasChanged) {
+            values << row[column];
+        }
+    }
+    return values;
+}
+
+}  // namespace
+
+class TestRunList : public QObject {
+    Q_OBJECT
+
+    [[nodiscard]] RunRows rows() const { return m_rig->rows(); }
+    [[nodiscard]] LabSession& lab() const { return m_rig->lab(); }
+
+    void runWith(std::initializer_list<int> workerCounts)
+    {
+        for (const int count : workerCounts) {
+            m_rig->setWorkers(count);
+            m_rig->runToTheEnd();
+        }
+    }
+
+    /// Starts a run that is slow enough for the test to interfere.
+    LabRunPtr startSlowly()
+    {
+        lab().control().setPace(0.25);
+        return m_rig->start();
+    }
+    void hurryToTheEnd()
+    {
+        lab().control().setPace(0.0);
+        m_rig->waitForEnd();
+    }
+
+    QList<test::CsvRow> exportWith(const QString& button)
+    {
+        const QString path = m_rig->path(button + ".csv");
+        QTimer typist;
+        connect(&typist, &QTimer::timeout, [&path] {
+            if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+                dialog->findChild<QLineEdit*>()->setText(path);
+                static_cast<QDialog*>(dialog)->accept();
+            }
+        });
+        typist.start(10);
+        const QSignalSpy exported(m_rig->page.get(), &LabPage::exported);
+        user::click(*m_rig->page, button);
+        LabRig::waitFor([&] { return !exported.isEmpty() || !m_rig->failures.isEmpty(); }, "the export");
+        return test::readCsvWithPython(path);
+    }
+
+    std::unique_ptr<LabRig> m_rig;
+
+private Q_SLOTS:
+    void initTestCase() { QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs); }
+    void init()
+    {
+        m_rig = std::make_unique<LabRig>();
+        m_rig->load();
+    }
+    void cleanup() { m_rig.reset(); }
+
+    void whatDiffersGetsAColumnAndNamesTheCurve()
+    {
+        runWith({2});
+        const QStringList resultTitles = rows().titles();
+        QVERIFY(m_rig->text().contains("2 workers"));
+        runWith({32, 8});
+        QCOMPARE(rows().titles().size(), resultTitles.size() + 1);
+        QCOMPARE(rows().cells("Workers"), QStringList({"8", "32", "2"}));
+        QCOMPARE(m_rig->curveNames("Accuracy"), QStringList({"#1: 2 workers", "#2: 32 workers", "#3: 8 workers"}));
+        const QString shared = m_rig->text().split(u'\n').filter("p = 50 %").value(0);
+        QVERIFY2(shared.contains("GoSGD"), qPrintable(m_rig->text()));
+        QVERIFY2(!shared.contains("workers"), qPrintable(shared));
+    }
+
+    void aSettingWithoutEffectNamesNoRun()
+    {
+        m_rig->choose("Race against", "Local only");
+        m_rig->runToTheEnd();
+        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Gossip probability"), Qt::Key_End);
+        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Latency"), Qt::Key_Right);
+        m_rig->runToTheEnd();
+        const QStringList names = m_rig->curveNames("Accuracy");
+        QCOMPARE(names.size(), 3);
+        QCOMPARE(names[1], "#2: Local only");
+        QVERIFY2(names[2].contains("p = 100 %"), qPrintable(names[2]));
+        QCOMPARE(rows().cell(1, "Gossip probability"), QString());
+    }
+
+    void aColumnSortsByItsNumbersAndStaysSorted()
+    {
+        runWith({8, 32, 2});
+        rows().clickTitle("Workers");
+        QCOMPARE(rows().cells("Workers"), QStringList({"2", "8", "32"}));
+        m_rig->choose("Protocol", "Local only");  // Its column comes before the sorted one.
+        runWith({10});
+        QCOMPARE(rows().cells("Workers"), QStringList({"2", "8", "10", "32"}));
+        rows().click(3);
+        QCOMPARE(lab().history().selected()->scenario.workers.count, 32);
+    }
+
+    void aRenamedRunLendsItsNameToItsCurve()
+    {
+        runWith({2, 3});
+        m_rig->page->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_rig->page.get()));
+        rows().click(1);
+        QTest::keyClick(&rows().view(), Qt::Key_F2);
+        QTRY_VERIFY_WITH_TIMEOUT(rows().view().findChild<QLineEdit*>(), kPatienceMs);
+        auto* editor = rows().view().findChild<QLineEdit*>();
+        QTest::keyClicks(editor, "Base line");
+        QTest::keyClick(editor, Qt::Key_Return);
+        QTRY_COMPARE_WITH_TIMEOUT(rows().cell(1, "Run"), "#1: Base line", kPatienceMs);
+        QCOMPARE(m_rig->curveNames("Accuracy").front(), "#1: Base line");
+        processPendingEvents();
+        QCOMPARE(m_rig->next().workers.count, 3);  // Return in the list itself would have restored the settings.
+    }
+
+    void aDoubleClickRestoresTheSettingsWithTheFaults()
+    {
+        m_rig->choose("Race against", "Server: EASGD");
+        const LabRunPtr first = startSlowly();
+        user::click(*m_rig->page, "Crash");
+        QTRY_VERIFY_WITH_TIMEOUT(first->wasChangedByHand(), kPatienceMs);
+        hurryToTheEnd();
+        m_rig->choose("Example", "Averaging");
+        rows().doubleClick(1);
+        QCOMPARE(lab().settings().rivalProtocol(), std::string("easgd"));
+        const LabRunPtr again = m_rig->runToTheEnd();
+        QCOMPARE(test::contentOf(again->folder.toStdString() + "/metrics.csv"),
+                 test::contentOf(first->folder.toStdString() + "/metrics.csv"));
+    }
+
+    void aDoubleClickRestoresTheRuleOfItsRun()
+    {
+        lab().load(*bundledScenario("playground")->with({"stop.seconds=1"}));
+        m_rig->choose("Protocol", "Your rule");
+        const std::string first = m_rig->runToTheEnd()->scenario.protocol.script;
+        QVERIFY(lab().rules().edit("function on_start() n = 2 end"));
+        m_rig->runToTheEnd();
+        rows().doubleClick(rows().count() - 1);
+        QCOMPARE(m_rig->next().protocol.script, first);
+    }
+
+    void theOldestCurveMakesRoomWhenTheColorsRunOut()
+    {
+        for (std::size_t i = 0; i <= kRunColors.size(); ++i) {
+            m_rig->runToTheEnd();
+        }
+        std::set<report::ColorRole> colors;
+        for (const LabRunPtr& run : lab().drawnRuns()) {
+            QVERIFY(colors.insert(run->color).second);
+        }
+        QCOMPARE(colors.size(), kRunColors.size());
+        QCOMPARE(rows().nameData(rows().count() - 1, Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
+    }
+
+    void aRivalIsListedAgainOnlyIfItMeetsSomethingNew()
+    {
+        m_rig->choose("Race against", "Local only");
+        m_rig->runToTheEnd();
+        startSlowly();
+        QCOMPARE(rows().count(), 3);
+        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Gossip probability"), Qt::Key_End);
+        hurryToTheEnd();
+        QCOMPARE(rows().count(), 3);
+
+        startSlowly();
+        user::click(*m_rig->page, "Crash");
+        QTRY_COMPARE_WITH_TIMEOUT(rows().count(), 5, kPatienceMs);
+        hurryToTheEnd();
+        QCOMPARE(rows().cells("Protocol"), QStringList({"Local only", "GoSGD", "GoSGD", "Local only", "GoSGD"}));
+        QVERIFY(rows().cell(0, "Faults") != rows().cell(3, "Faults"));
+        const QStringList faults = rows().cells("Faults");
+        m_rig->restart();
+        QCOMPARE(rows().cells("Faults"), faults);
+    }
+
+    void aStoppedRepeatDoesNotDisplaceAFinishedRival()
+    {
+        m_rig->choose("Race against", "Local only");
+        const QString finished = m_rig->runToTheEnd()->opponent.lock()->folder;
+        startSlowly();
+        m_rig->stop();
+        for (int start = 0; start < 2; ++start) {
+            QCOMPARE(rows().count(), 3);
+            rows().click(1);
+            QCOMPARE(lab().history().selected()->folder, finished);
+            m_rig->restart();
+        }
+    }
+
+    void aRaceAtFullSpeedRunsInTurnAndReplays()
+    {
+        m_rig->load({R"(stop={"steps": 600})"});
+        m_rig->choose("Pace", "Full speed");
+        m_rig->choose("Race against", "Synchronous: All-reduce SGD");
+        std::vector<std::string> started;
+        const QObject receiver;
+        connect(&lab().control(), &RunSession::started, &receiver, [&] {
+            QCOMPARE(lab().history().runs().size() - lab().history().endedRuns().size(), std::size_t{1});
+            started.push_back(lab().control().mainRun().scenario.protocol.id);
+        });
+        for (const char* button : {"Start", "Replay"}) {
+            started.clear();
+            user::click(*m_rig->page, button);
+            QTRY_COMPARE_WITH_TIMEOUT(started, std::vector<std::string>({"gosgd", "allreduce"}), kPatienceMs);
+            m_rig->waitForEnd();
+            const std::vector<LabRunPtr> race = lab().history().shownRuns();
+            QCOMPARE(race.size(), std::size_t{2});
+            for (const LabRunPtr& run : race) {
+                QCOMPARE(run->summary->outcome, RunState::finished);
+                QCOMPARE(paceOf(run->scenario), RunPace::fullSpeed);
+            }
+        }
+        QCOMPARE(rows().count(), 3);
+        QVERIFY2(m_rig->text().contains(QRegularExpression(R"(\d.* on \d+ core)")), qPrintable(m_rig->text()));
+    }
+
+    void theLabSaysThatTheLinksWereFull()
+    {
+        lab().load(test::documentFrom(R"({"name": "case", "clock": "simulated", "model": {"id": "softmax"},
+            "dataset": {"id": "digits", "partition": {"kind": "labels", "labels_per_worker": 3}},
+            "protocol": {"id": "gosgd", "probability": 1}, "network": {"bandwidth_mbps": 0.1},
+            "workers": {"count": 8, "step_ms": 20}, "stop": {"seconds": 10}, "evaluation": {"every_s": 0.5}})"));
+        const QString note = "Full links allowed only";
+        m_rig->runToTheEnd();
+        QVERIFY(m_rig->text().contains(note));
+        m_rig->restart();
+        QVERIFY(!m_rig->text().contains(note));
+        rows().click(0);
+        QTRY_VERIFY_WITH_TIMEOUT(m_rig->text().contains(note), kPatienceMs);
+        m_rig->choose("Race against", "Local only");
+        m_rig->runToTheEnd();
+        QVERIFY(m_rig->text().contains(note));
+    }
+
+    void oneTableHoldsTheCheckedRuns()
+    {
+        runWith({2, 4});
+        m_rig->setWorkers(8);
+        const LabRunPtr moved = startSlowly();
+        QTRY_VERIFY_WITH_TIMEOUT(moved->curves().messages.size() > 1, kPatienceMs);
+        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Gossip probability"), Qt::Key_End);
+        QTRY_COMPARE_WITH_TIMEOUT(moved->latest().status.probability, 1.0, kPatienceMs);
+        hurryToTheEnd();
+        rows().toggleCheck(1);
+
+        const QList<test::CsvRow> table = exportWith("Export CSV");
+        QCOMPARE(courseOf(table, 1, "workers.count"), QStringList("2"));
+        QCOMPARE(courseOf(table, 1, "name"), QStringList("2 workers"));
+        QCOMPARE(courseOf(table, 2, "workers.count"), QStringList());
+        QCOMPARE(courseOf(table, 3, "workers.count"), QStringList("8"));
+        QCOMPARE(courseOf(table, 1, "gossip_probability"), QStringList("0.5"));
+        QCOMPARE(courseOf(table, 3, "gossip_probability"), QStringList({"0.5", "1"}));
+        QVERIFY(!table.front().contains("protocol.id"));
+        QCOMPARE(table.back()["bytes_sent"].toULongLong(), moved->totals().bytesSent);
+    }
+
+    void theWorkersOwnCurvesCanBeExported()
+    {
+        m_rig->load(
+            {R"(workers.names=["A", "B, b", "C"])", R"(faults=[{"at_s": 1, "kind": "crash", "workers": [1]}])"});
+        const LabRunPtr run = m_rig->runToTheEnd();
+        QList<test::CsvRow> table = exportWith("CSV per worker");
+        QCOMPARE(table.size(), test::readCsvWithPython(run->folder + "/workers.csv").size());
+        table.removeIf([](const test::CsvRow& row) { return row["worker_name"] != "B, b"; });
+        QCOMPARE(courseOf(table, 1, "worker"), QStringList("1"));
+        QCOMPARE(courseOf(table, 1, "alive").size(), 2);
+    }
+};
+
+QTEST_MAIN(TestRunList)
+
+}  // namespace test_run_list
+
+#include "test_run_list.moc"
