@@ -394,8 +394,9 @@ void LabControls::refresh()
     }
     refreshSliders();
     int labelWidth = 0;
+    const QFontMetrics metrics(uiFont());  // The labels themselves get a new font only after this call.
     for (const QWidget* label : m_rowLabels) {
-        labelWidth = std::max(labelWidth, label->sizeHint().width());
+        labelWidth = std::max(labelWidth, metrics.size(0, static_cast<const QLabel*>(label)->text()).width());
     }
     for (QWidget* label : m_rowLabels) {
         label->setFixedWidth(labelWidth);
