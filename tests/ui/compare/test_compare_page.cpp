@@ -139,6 +139,9 @@ void TestComparePage::everyQuestionCanBeAskedOfEveryExample()
             CompareForm form;
             form.question = question;
             form.rival = exampleRival(example);
+            if (form.rival.empty()) {  // The page then chooses one.
+                form.rival = "allreduce";
+            }
             form.setting = {"workers.count", "2, 4, 8"};
             const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, example));
             QVERIFY2(plan, plan ? "" : plan.error().str().c_str());

@@ -173,6 +173,7 @@ private Q_SLOTS:
             QList<test::CsvRow> rows = test::readCsvWithPython(lab.path(exported));
             for (test::CsvRow& row : rows) {
                 row.remove("gossip_probability");
+                row.remove("network.delivery");  // All-reduce needs reliable links.
             }
             QVERIFY(!rows.isEmpty());
             QCOMPARE(rows.front(), expected.front());

@@ -180,8 +180,8 @@ private Q_SLOTS:
         for (const LabRunPtr& run : race) {
             QCOMPARE(run->scenario.clock, Clock::distributed);
             QVERIFY(run->latest().status.faults->isSlowed(0));
-            QVERIFY(m_leader->shows(RunTexts::result(*run)));
         }
+        QVERIFY(m_leader->shows(RunTexts::raceResult(*race[0], *race[1])));
         QVERIFY(!m_leader->shows("different faults"));
 
         const auto& rivals = user::control<QComboBox>(m_leader->page, "Race against");

@@ -293,7 +293,8 @@ private Q_SLOTS:
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
         QTRY_COMPARE_WITH_TIMEOUT(runs().cells("Protocol"), QStringList({"Local only", "GoSGD"}), kPatienceMs);
-        QVERIFY(chart("Accuracy").lines.front().colorRole != chart("Accuracy").lines.back().colorRole);
+        QTRY_VERIFY_WITH_TIMEOUT(chart("Accuracy").lines.front().colorRole != chart("Accuracy").lines.back().colorRole,
+                                 kPatienceMs);
         runs().click(1);
         QCOMPARE(m_lab->history().selected()->number, 1);
         QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("#2: Local only"));

@@ -234,7 +234,7 @@ private Q_SLOTS:
                 for (const QScrollBar* bar : window().findChild<LabPage*>()->findChildren<QScrollBar*>()) {
                     QVERIFY2(!bar->isVisible(), language);
                 }
-                QCOMPARE(clippedTexts(&window()), QStringList());
+                QCOMPARE(clippedTexts(&window()).join(u'\n'), QString());
             }
         }
     }
