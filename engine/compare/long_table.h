@@ -15,7 +15,7 @@ namespace gossip {
 struct LabeledRun {
     std::string folder;
     std::string labels;
-    /// If set, it returns one more CSV field for a line of the run's table.
+    /// If set, it returns further CSV fields for a line of the run's table.
     std::function<std::string(std::string_view line)> labelOfLine = {};
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/run_settings.h"
 
+#include "engine/core/list_search.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 
@@ -116,9 +117,9 @@ RunSettings settingsInEffect(const Scenario& scenario)
 
 const std::vector<std::string>& mainSettings()
 {
-    static const std::vector<std::string> keys = {"protocol.id",  "workers.count", "protocol.probability",
-                                                  "protocol.tau", kDataSetting,    "dataset.partition.kind",
-                                                  kModelSetting,  kPaceSetting,    "faults"};
+    static const std::vector<std::string> keys = {
+        "protocol.id", "workers.count",          "protocol.probability", "protocol.tau", "faults",
+        kDataSetting,  "dataset.partition.kind", kModelSetting,          kPaceSetting};
     return keys;
 }
 
@@ -158,12 +159,10 @@ std::vector<std::string> distinguishingSettings(const RunSettings& run, const st
         const auto hasOtherValue = [&](const RunSettings* other) {
             return other->contains(key) && other->at(key) != value;
         };
-        if (std::erase_if(lookAlikes, hasOtherValue) == 0) {
-            continue;
-        }
+        const bool tellsApart = std::erase_if(lookAlikes, hasOtherValue) > 0;
         if (isMostCommonValue(runs, key, value)) {
             commonKeys.push_back(key);
-        } else {
+        } else if (tellsApart || contains(mainSettings(), key)) {
             unusualKeys.push_back(key);
         }
     }

@@ -39,8 +39,8 @@ const std::vector<std::string>& mainSettings();
 /// first.
 std::vector<std::string> differingSettings(const std::vector<const RunSettings*>& runs);
 
-/// Returns as few of the \p differing keys as it takes to tell \p run from the other \p runs. A value that is the most
-/// common one goes without saying, unless nothing else can be said.
+/// Returns the \p differing keys that name \p run among the \p runs: its unusual mainSettings(), and as few others as
+/// it takes to tell it apart. The most common value of a key goes without saying, unless nothing else can be said.
 /// \param differing  The differingSettings() of \p runs.
 std::vector<std::string> distinguishingSettings(const RunSettings& run, const std::vector<const RunSettings*>& runs,
                                                 const std::vector<std::string>& differing);

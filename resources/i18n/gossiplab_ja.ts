@@ -425,12 +425,12 @@
         <translation>%1の最終結果は%2でした</translation>
     </message>
     <message>
-        <source>The exported model gets %1.</source>
-        <translation>エクスポートするモデルは%1です。</translation>
-    </message>
-    <message>
         <source>This PC’s processor is the limit. Use fewer workers, or set Pace to Simulated.</source>
         <translation>このPCのCPU性能が上限です。台数を減らすか、「ペース」を「シミュレーション」にしてください。</translation>
+    </message>
+    <message>
+        <source>Export model saves a model that gets %1.</source>
+        <translation>エクスポートされるモデルの評価値は%1です。</translation>
     </message>
 </context>
 <context>
@@ -9503,10 +9503,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
 <context>
     <name>gossip::ui::LabCharts</name>
     <message>
-        <source>How well the models that the workers hold do on the test samples. The shaded band reaches from the worst worker to the best.</source>
-        <translation>各PCのモデルをテストデータで評価した結果です。帯は最も低いPCから最も高いPCまでの範囲です。</translation>
-    </message>
-    <message>
         <source>Accuracy</source>
         <translation>正解率</translation>
     </message>
@@ -9605,6 +9601,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Traffic</source>
         <translation>通信量</translation>
+    </message>
+    <message>
+        <source>How well the models that the workers hold do on the test samples. The shaded band reaches from the worst worker to the best. The last point is measured on more samples than the others, so it is the most exact.</source>
+        <translation>各PCのモデルをテストデータで評価した結果です。帯は最も低いPCから最も高いPCまでの範囲です。最後の点は、ほかの点より多くのデータで評価するため、最も正確です。</translation>
+    </message>
+    <message>
+        <source>mean</source>
+        <translation>平均</translation>
     </message>
 </context>
 <context>
@@ -10078,7 +10082,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>To save time, only %1 are tested. Gray: distance from the mean.</source>
-        <translation>時間の節約のため%1台だけを評価しています。灰色は平均からの距離です。</translation>
+        <translation>評価は%1台のみです。灰色は平均からの距離です。</translation>
     </message>
     <message>
         <source>Dots are messages. Click a worker for its curves.</source>
@@ -10087,6 +10091,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1: colors are each model’s answers. Point at a chart to look back.</source>
         <translation>%1：色は各モデルの答えです。グラフを指すと過去に戻れます。</translation>
+    </message>
+    <message>
+        <source>%1 was not tested during this run.</source>
+        <translation>%1は、この実行の途中では評価していません。</translation>
     </message>
 </context>
 <context>
@@ -11354,7 +11362,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>This deletes all files of the run folders for good (%1).</source>
-        <translation>実行フォルダーのすべてのファイル（%1）が削除され、元に戻せません。</translation>
+        <translation>結果フォルダー内のすべてのファイル（%1）が削除され、元に戻せません。</translation>
     </message>
 </context>
 <context>
@@ -11449,10 +11457,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>不明</translation>
     </message>
     <message>
-        <source>replayed</source>
-        <translation>再現</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>実行</translation>
     </message>
@@ -11491,6 +11495,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>This run has other data. Select it to draw the runs that use its data.</source>
         <translation>データが異なる実行です。選択すると、そのデータでの実行をグラフに表示します。</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>unfinished</source>
+        <translation>未完了</translation>
     </message>
 </context>
 <context>

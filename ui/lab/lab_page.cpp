@@ -199,7 +199,7 @@ void LabPage::refresh()
     m_sidebar->setVisible(m_hasSidebar && !isFollowing);
     m_sidebar->setFixedWidth(kSidebarWidth.rounded());
     m_pcBar->refresh();
-    m_controls->setFaultTarget(m_map->enlargedWorker());
+    m_controls->setFaultTarget(m_lab.pickedWorker());
     m_controls->refreshFromRun();
     // The editor needs room for 80 characters, and the playground's cards for their decision maps.
     const bool needsWideMap = m_lab.rules().isUsed() || hasDecisionMaps(m_lab.shownScenario());

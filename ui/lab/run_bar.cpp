@@ -183,7 +183,7 @@ void RunBar::fitHeightToSentence()
     const int rowHeight =
         std::clamp(m_sentence->heightForWidth(m_sentence->width()), Px(40).rounded(), Px(80).rounded());
     // Notes that find no room are in the tooltip.
-    const int notesHeight = m_notes->isHidden() ? 0 : std::min(m_notes->heightForWidth(width()), Px(60).rounded());
+    const int notesHeight = m_notes->isHidden() ? 0 : std::min(m_notes->heightForWidth(width()), Px(80).rounded());
     m_notes->setFixedHeight(notesHeight);
     setFixedHeight(rowHeight + notesHeight);
 }
@@ -206,7 +206,7 @@ void RunBar::refresh(const QString& advice)
 {
     refreshButtons();
     refreshSpeed();
-    m_sentence->setText(sentence(advice));
+    m_sentence->setText(withRunNumber(sentence(advice)));
     const Scenario& scenario = m_lab.shownScenario();
     const bool hasSyntheticImages = datasets::isSynthetic(scenario.dataset) && !scenario.dataset.isPoints();
     m_synthetic->setVisible(scenario.workload == Workload::training && hasSyntheticImages);
@@ -276,6 +276,14 @@ QString RunBar::sentence(const QString& advice) const
     return remark;
 }
 
+/// The controls show the next run, so a sentence about an earlier one has to say which it is.
+QString RunBar::withRunNumber(const QString& text) const
+{
+    const std::vector<LabRunPtr> shown = m_lab.history().shownRuns();
+    const bool isEarlierRun = !shown.empty() && std::ranges::count(shown, m_lab.history().runs().back()) == 0;
+    return isEarlierRun && !m_lab.control().isActive() ? RunTexts::numbered(*m_lab.history().selected(), text) : text;
+}
+
 QStringList RunBar::notes() const
 {
     const Scenario& scenario = m_lab.shownScenario();
@@ -288,6 +296,11 @@ QStringList RunBar::notes() const
         found = raceBarNotes(*shown[0], *shown[1]);
     } else if (shown.size() == 1) {
         found = RunTexts::notes(*shown[0]);
+    }
+    // The message bar already has this warning, with its remedies.
+    const std::optional<RunFailure>& failure = m_lab.control().failure();
+    if (failure && failure->isWarning() && m_lab.control().mainRun().summary->outcome != RunState::stopped) {
+        found.removeIf([warning = engineText(failure->what)](const QString& note) { return note.endsWith(warning); });
     }
     // The sidebar does not show the faults that a file or a restored run has brought along.
     const QStringList scheduled = RunTexts::faultLabels(m_lab.settings().scenario());

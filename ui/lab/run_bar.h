@@ -34,6 +34,7 @@ private:
     void startOrPause();
     void refreshButtons();
     [[nodiscard]] QString sentence(const QString& advice) const;
+    [[nodiscard]] QString withRunNumber(const QString& text) const;
     [[nodiscard]] QStringList notes() const;
     [[nodiscard]] QString paceText() const;
     [[nodiscard]] QString timeHtml() const;

@@ -2,14 +2,17 @@
 #include "engine/report/export/runs_export.h"
 
 #include "engine/compare/long_table.h"
-#include "engine/core/text/string_utils.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/folder/csv_reader.h"
+#include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_tables.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 namespace gossip {
@@ -48,14 +51,38 @@ LineLabeler probabilityLabeler(const std::string& folder)
     };
 }
 
-LineLabeler workerNameLabeler(const Scenario& scenario)
+/// Returns the side of the network partition that each worker is on, by the time from which that holds.
+std::map<double, std::vector<int>> partitionSidesOverTime(const ExportedRun& run)
 {
-    return [&scenario](std::string_view line) {
-        int worker = 0;
-        if (!parseCsvField(numericFieldOf(line, 1), worker) || worker >= scenario.workers.count) {
-            return std::string();
+    ActiveFaults faults(run.scenario, findProtocol(run.scenario.protocol.id)->hasServer);
+    std::map<double, std::vector<int>> sidesByTime = {{-HUGE_VAL, faults.sides()}};
+    const auto follow = [&](const Event& event) {
+        if (event.fault) {
+            faults.replay(event);
+            sidesByTime[event.timeS] = faults.sides();
         }
-        return csvField(scenario.workerName(worker));
+    };
+    if (!readRunFolder(run.folder, follow)) {
+        return {};
+    }
+    return sidesByTime;
+}
+
+/// Gives a row of the workers' table the name of its worker, and the number of others on the same side of a partition.
+LineLabeler workerLabeler(const ExportedRun& run)
+{
+    return [&scenario = run.scenario, sidesByTime = partitionSidesOverTime(run)](std::string_view line) {
+        const int workerCount = effectiveWorkerCount(scenario);
+        double timeS = 0.0;
+        int worker = 0;
+        const bool isValid =
+            parseCsvField(numericFieldOf(line, 0), timeS) && parseCsvField(numericFieldOf(line, 1), worker);
+        if (!isValid || worker >= workerCount || sidesByTime.empty()) {
+            return std::string(",");
+        }
+        const std::vector<int>& sides = std::prev(sidesByTime.upper_bound(timeS))->second;
+        const auto others = std::count(sides.begin(), sides.begin() + workerCount, sides[std::size_t(worker)]) - 1;
+        return CsvBuilder().field(scenario.workerName(worker)).field(others).text();
     };
 }
 
@@ -103,7 +130,7 @@ Result<std::vector<LocalizedText>> exportRuns(const std::vector<ExportedRun>& ru
             continue;
         }
         const std::string labels = labelsOfExportedRun(run, keys);
-        const LineLabeler labeler = isOfWorkers ? workerNameLabeler(run.scenario) : probabilityLabeler(run.folder);
+        const LineLabeler labeler = isOfWorkers ? workerLabeler(run) : probabilityLabeler(run.folder);
         withCurves.push_back({run.folder, labels, labeler});
         withEvents.push_back({run.folder, labels});
     }
@@ -111,7 +138,11 @@ Result<std::vector<LocalizedText>> exportRuns(const std::vector<ExportedRun>& ru
     std::vector<std::string> labelNames = {"run", "name"};
     labelNames.insert(labelNames.end(), keys.begin(), keys.end());
     GOSSIP_TRY(writeLongTable(eventsPath, labelNames, eventsTable().columnNames(), eventsTable().fileName, withEvents));
-    labelNames.emplace_back(isOfWorkers ? "worker_name" : "gossip_probability");
+    if (isOfWorkers) {
+        labelNames.insert(labelNames.end(), {"worker_name", "connected_workers"});
+    } else {
+        labelNames.emplace_back("gossip_probability");
+    }
     GOSSIP_TRY(writeLongTable(path, labelNames, columns, table, withCurves));
     return notes;
 }

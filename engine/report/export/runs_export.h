@@ -21,7 +21,7 @@ struct ExportedRun {
 
 enum class ExportedCurves {
     runs,    ///< The rows of metrics.csv, each with the highest gossip probability of any worker at that moment.
-    workers  ///< The rows of workers.csv, each with the name of its worker.
+    workers  ///< The rows of workers.csv, each with its worker's name and the number of others that it can reach.
 };
 
 /// Atomically writes the curves of \p runs, which may be in progress, to the CSV file \p path, and their events to

@@ -422,6 +422,14 @@ report::LineFigure ChartContents::divergences() const
     figure.y.scale = report::Axis::Scale::logarithmic;
     addRuns(figure, &LabCurves::divergence, kSmallChartCurveWidth);
     addWorkers(figure, &WorkerCurves::distance);
+    // Two workers can have the same model but for rounding errors, which would flatten all curves. Averaging is about
+    // just such small distances.
+    constexpr double kMinShareOfAxis = 1e-4;
+    Axes fitted;
+    fitted.fit(figure);
+    if (m_lab.shownScenario().workload == Workload::training && fitted.y.low < kMinShareOfAxis * fitted.y.high) {
+        figure.y.minimum = kMinShareOfAxis * fitted.y.high;
+    }
     return figure;
 }
 

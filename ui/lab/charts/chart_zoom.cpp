@@ -80,7 +80,7 @@ void fitValueAxis(report::LineFigure& figure)
         figure.y.maximum = std::min(step * std::ceil(high / step), figure.y.maximum.value_or(HUGE_VAL));
     } else if (low > 0.0) {
         constexpr double kMarginFactor = 1.1;
-        figure.y.minimum = low / kMarginFactor;
+        figure.y.minimum = std::min(std::max(low / kMarginFactor, figure.y.minimum.value_or(0.0)), high);
         figure.y.maximum = high * kMarginFactor;
     }
     if (figure.targetLine && (figure.targetLine->at < figure.y.minimum || figure.targetLine->at > figure.y.maximum)) {

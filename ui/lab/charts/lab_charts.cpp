@@ -93,9 +93,9 @@ QPushButton* makeChartLink(const QString& text)
 LabCharts::LabCharts(LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
-      m_main(
-          makePanel(tr("Accuracy"), tr("How well the models that the workers hold do on the test samples. The shaded "
-                                       "band reaches from the worst worker to the best."))),
+      m_main(makePanel(tr("Accuracy"), tr("How well the models that the workers hold do on the test samples. The "
+                                          "shaded band reaches from the worst worker to the best. The last point is "
+                                          "measured on more samples than the others, so it is the most exact."))),
       m_loss(
           makePanel(tr("Training loss"),
                     tr("The mean cross-entropy of the workers’ models. Lower is better. Label smoothing, if it is on, "
@@ -310,6 +310,8 @@ void LabCharts::refresh()
     const LabRunPtr& run = m_lab.history().selected();
     for (const Panel* panel : panels()) {
         panel->chart->setZoom(m_view.zoom);
+        // Only in time do the curves end together. Otherwise the name of a short one would cover the longer ones.
+        panel->chart->setLabelsBeside(m_view.against != ChartView::Against::time);
     }
     m_main.chart->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
     m_loss.chart->setFigure(contents.losses());
@@ -328,7 +330,11 @@ void LabCharts::refreshTitles()
     const LabMoment moment = chartedMoment(run, momentS());
     const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
     const QString lossKey = m_showsTestLoss ? mutedHtml(tr("- - test loss")) : QString();
-    m_main.title->setText(headline(moment));
+    m_main.title->setText(headline(moment, /*namesLowest=*/true));
+    m_main.widget->layout()->activate();
+    if (m_main.title->sizeHint().width() > m_main.title->width()) {
+        m_main.title->setText(headline(moment, /*namesLowest=*/false));
+    }
     m_loss.title->setText(titleHtml(*m_loss.chart, row.trainLoss, run) + lossKey);
     m_divergence.title->setText(titleHtml(*m_divergence.chart, row.consensusDistance, run) + rivalAtZeroHtml(run));
     m_observed.title->setText(titleHtml(*m_observed.chart, std::nullopt, {}));
@@ -358,7 +364,7 @@ void LabCharts::refreshObserved(const ChartContents& contents)
     }
 }
 
-QString LabCharts::headline(const LabMoment& moment) const
+QString LabCharts::headline(const LabMoment& moment, bool namesLowest) const
 {
     const Scenario& scenario = m_lab.shownScenario();
     if (scenario.workload != Workload::training) {
@@ -374,6 +380,9 @@ QString LabCharts::headline(const LabMoment& moment) const
         } else if (effectiveWorkerCount(scenario) != 1) {
             const QString lowest = percentText(lowestLocalScore(record->metrics, metric), 0);
             note = tr("mean of the workers · lowest %1").arg(lowest);
+            if (!namesLowest) {
+                note = tr("mean");
+            }
         }
     }
     return QStringLiteral("<b>%1</b>&nbsp; <b style='font-size:%2px; color:%3'>%4</b>&nbsp; %5")

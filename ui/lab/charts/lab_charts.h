@@ -68,7 +68,7 @@ private:
     void refreshTitles();
     void refreshObserved(const ChartContents& contents);
     [[nodiscard]] QString invitation() const;
-    [[nodiscard]] QString headline(const LabMoment& moment) const;
+    [[nodiscard]] QString headline(const LabMoment& moment, bool namesLowest) const;
 
     LabSession& m_lab;
     ChartView m_view;

@@ -32,14 +32,15 @@ constexpr double kHeadroom = 2.0;  // In pixels, for a line at the very top.
 
 const TextOf kWindowText = [](const LocalizedText& text) { return engineText(text); };
 
-/// Returns the point of \p line that is nearest to \p x, or null if the line does not come within \p reach of it.
-const report::Point* pointNear(const report::Line& line, double x, double reach)
+/// Returns the last point of \p line at or before \p x, or null if the line has not begun there or has ended by more
+/// than \p reach.
+const report::Point* lastPointUpTo(const report::Line& line, double x, double reach)
 {
-    const std::vector<report::Point>& points = line.points;
-    if (points.empty() || x < points.front().x - reach || x > points.back().x + reach) {
+    const auto later = std::ranges::upper_bound(line.points, x, {}, &report::Point::x);
+    if (later == line.points.begin() || x > line.points.back().x + reach) {
         return nullptr;
     }
-    return &*std::ranges::min_element(points, {}, [x](const report::Point& point) { return std::abs(point.x - x); });
+    return &*std::prev(later);
 }
 
 /// A point that the crosshair reads.
@@ -56,7 +57,7 @@ std::vector<CrosshairReading> readingsAt(const report::LineFigure& figure, const
     std::vector<CrosshairReading> readings;
     for (const report::Line& line : figure.lines) {
         const bool isRead = !readings.empty() && readings.back().line->name.str() == line.name.str();
-        const report::Point* point = line.name.text.empty() || isRead ? nullptr : pointNear(line, x, reach);
+        const report::Point* point = line.name.text.empty() || isRead ? nullptr : lastPointUpTo(line, x, reach);
         if (point != nullptr) {
             readings.push_back({&line, point});
         }
@@ -99,7 +100,7 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
     setMinimumSize(120, 70);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    setFocusPolicy(Qt::TabFocus);
+    setFocusPolicy(Qt::StrongFocus);
     setAccessibleDescription(
         tr("The wheel or + and − zoom, dragging or Shift with the arrow keys pans, and 0 resets. A "
            "double click or Enter enlarges a chart."));
@@ -270,7 +271,7 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
     if (m_crosshair) {
         drawCrosshair(*painter);
     }
-    if (hasFocus()) {
+    if (hasFocus() && m_showsFocus) {
         painter->setPen(theme().primary);
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(QRectF(viewport()->rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4.0, 4.0);
@@ -494,11 +495,18 @@ void TimeChart::keyPressEvent(QKeyEvent* event)
         changeZoom(std::nullopt);
     } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         Q_EMIT activated();
-    } else if (key == Qt::Key_Escape && m_crosshair) {
+    } else if (key == Qt::Key_Escape) {
         moveCrosshair(std::nullopt);
+        event->ignore();  // It also ends the enlargement of this chart.
     } else {
         event->ignore();
     }
+}
+
+void TimeChart::focusInEvent(QFocusEvent* event)
+{
+    QChartView::focusInEvent(event);
+    m_showsFocus = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
 }
 
 void TimeChart::focusOutEvent(QFocusEvent* event)

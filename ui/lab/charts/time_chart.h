@@ -43,7 +43,7 @@ public:
     void setZoom(const ChartZoom& zoom);
     /// Puts the crosshair at \p x on the horizontal axis, or removes it.
     void setCrosshair(std::optional<double> x);
-    /// Returns the measured value of each named curve that is nearest to \p x, as rich text. It is empty if no curve
+    /// Returns the last measured value of each named curve up to \p x, as rich text. It is empty if no curve
     /// reaches there.
     [[nodiscard]] QString readingAt(double x) const;
 
@@ -64,6 +64,7 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
@@ -90,6 +91,7 @@ private:
     int m_labelWidth;
     bool m_hasLabelsBeside = false;
     bool m_labelsFaults = true;
+    bool m_showsFocus = false;  ///< A click gives the chart the keys, but no frame.
     double m_magnification;
     report::LineFigure m_figure;
     report::LineFigure m_inView;  ///< The part of m_figure that m_zoom leaves.

@@ -98,7 +98,7 @@ SeriesBuffer workerCurve(const LabRun& run, int worker)
         return curve;
     }
     for (int i = 0; i <= kPoints; ++i) {
-        const LabMoment& moment = i < kPoints ? run.momentAt(run.latest().status.timeS * i / kPoints) : run.latest();
+        const LabMoment moment = i < kPoints ? run.momentAt(run.latest().status.timeS * i / kPoints) : run.latest();
         if (!moment.scored) {
             continue;
         }

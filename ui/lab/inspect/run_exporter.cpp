@@ -5,11 +5,13 @@
 #include "engine/report/export/run_export.h"
 #include "engine/report/export/runs_export.h"
 #include "engine/run/metrics/learning_check.h"
+#include "engine/scenario/effective_settings.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
 #include "ui/lab/session/run_comparison.h"
+#include "ui/lab/session/run_texts.h"
 #include "ui/report/report_file.h"
 
 #include <QDir>
@@ -17,6 +19,8 @@
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QWidget>
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <filesystem>
@@ -73,6 +77,9 @@ ExportTask makeTablesTask(const std::vector<LabRunPtr>& runs, ExportedCurves cur
                             .name = comparison.label(*run).toStdString(),
                             .scenario = run->scenario,
                             .settings = run->settings()});
+        // The table of the events has the details, which would otherwise fill every row.
+        const QStringList faults = RunTexts::faultLabels(withoutUnusedFaults(run->repeatedScenario()));
+        exported.back().settings["faults"] = nlohmann::json(faults.join(QLatin1String("; ")).toStdString()).dump();
     }
     std::ranges::sort(exported, {}, &ExportedRun::number);
     return [exported, curves, path] { return exportTables(exported, curves, path); };

@@ -54,6 +54,14 @@ private:
     }
 };
 
+/// Returns true if \p run has ended, and has a curve of its score but none of that of \p worker.
+bool wasNeverTestedInRun(const LabRun& run, int worker)
+{
+    const LabCurves& curves = run.curves();
+    const bool hasOwnCurve = curves.workers.contains(worker) && curves.workers.at(worker).score.size() > 1;
+    return run.summary && curves.score.size() > 1 && !hasOwnCurve;
+}
+
 /// Returns a topology with both directions of each of \p links.
 TopologySpec topologyOfLinks(const std::set<std::pair<int, int>>& links)
 {
@@ -97,7 +105,10 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
     connect(m_map, &WorkerMap::replicaActivated, this, &MapPanel::activate);
     connect(m_map, &WorkerMap::enlargedWorkerChanged, this, &MapPanel::enlargedWorkerChanged);
-    connect(m_allWorkers, &QPushButton::clicked, this, [this] { m_map->setEnlargedWorker({}); });
+    connect(m_allWorkers, &QPushButton::clicked, this, [this] {
+        m_map->setEnlargedWorker({});
+        m_lab.pickWorker(std::nullopt);
+    });
     connect(playground, &PlaygroundBar::failed, this, &MapPanel::failed);
 }
 
@@ -123,11 +134,6 @@ void MapPanel::setLinksEditable(bool isEditable)
     refresh({});
 }
 
-std::optional<int> MapPanel::enlargedWorker() const
-{
-    return m_map->enlargedWorker();
-}
-
 bool MapPanel::isEditingLinks() const
 {
     return m_areLinksEditable && !m_lab.control().isActive();
@@ -145,6 +151,9 @@ QString MapPanel::caption(std::optional<double> momentS) const
         return playgroundCaption();
     }
     const LabRunPtr& run = m_lab.history().selected();
+    if (const std::optional<int> picked = m_lab.pickedWorker(); run && picked && wasNeverTestedInRun(*run, *picked)) {
+        return tr("%1 was not tested during this run.").arg(workerTitle(run->scenario, *picked));
+    }
     if (run && run->latest().scored && run->scenario.clock != Clock::distributed) {
         const Record& record = *run->latest().scored;
         const auto tested =

@@ -28,7 +28,6 @@ public:
     void refresh(std::optional<double> momentS);
     /// If true, clicking two workers between runs adds or removes their link in the settings.
     void setLinksEditable(bool isEditable);
-    [[nodiscard]] std::optional<int> enlargedWorker() const;
     /// If \p isAllowed is false, the timeline is hidden from the next refresh() on, and the map gets its room.
     void allowTimeline(bool isAllowed) { m_allowsTimeline = isAllowed; }
 

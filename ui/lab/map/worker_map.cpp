@@ -136,6 +136,9 @@ void WorkerMap::findLinks(double timeS)
 void WorkerMap::refresh(std::optional<double> momentS)
 {
     m_momentS = momentS;
+    if (const LabRunPtr& run = m_lab.history().selected(); run && momentS) {
+        m_pastMoment = run->momentAt(*momentS);
+    }
     const LabMoment* shown = moment();
     if (shown != nullptr && m_lab.shownScenario().topologyChangeCountAt(shown->status.timeS) != m_topologyChanges) {
         findLinks(shown->status.timeS);
@@ -185,7 +188,7 @@ const LabMoment* WorkerMap::moment() const
     if (!run || !run->hasStarted()) {
         return nullptr;
     }
-    return m_momentS ? &run->momentAt(*m_momentS) : &run->latest();
+    return m_momentS ? &m_pastMoment : &run->latest();
 }
 
 void WorkerMap::paintEvent(QPaintEvent*)

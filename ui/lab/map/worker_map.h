@@ -86,6 +86,7 @@ private:
     std::optional<double> m_gap;
     std::size_t m_topologyChanges = 0;  ///< How many of the scenario's changes m_links includes.
     std::optional<double> m_momentS;
+    LabMoment m_pastMoment;  ///< The state at m_momentS.
     std::optional<int> m_marked;
     std::optional<int> m_enlarged;
     int m_keyboardReplica = 0;

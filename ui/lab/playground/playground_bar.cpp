@@ -56,7 +56,8 @@ void PlaygroundBar::refresh()
     for (QAbstractButton* chip : m_shapes->buttons()) {
         chip->setChecked(m_shapes->id(chip) == int(dataset.points.shape));
     }
-    const bool isPlayground = m_lab.settings().scenario().workload == Workload::training && dataset.isPoints();
+    const bool isPlayground = m_lab.settings().scenario().workload == Workload::training && dataset.isPoints() &&
+                              m_lab.shownScenario().dataset.isPoints();
     const bool mayChoose = !m_lab.lesson().isActive() && m_lab.pcs().place() != LabPlace::following;
     setVisible(isPlayground && mayChoose);
 }

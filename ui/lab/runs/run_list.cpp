@@ -56,6 +56,8 @@ RunList::RunList(LabSession& lab, QWidget* parent)
     connect(horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_sortTitle = m_table->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
     });
+    connect(itemDelegateForColumn(0), &QAbstractItemDelegate::closeEditor, this, &RunList::refresh,
+            Qt::QueuedConnection);
     connect(m_sorted, &QAbstractItemModel::modelReset, this, &RunList::restoreSort);
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         const std::vector<LabRunPtr> highlighted = highlightedRuns();
@@ -76,7 +78,7 @@ void RunList::addActions()
     };
     add(tr("Restore the settings"), Qt::Key_Return, &RunList::restoreSettings);
     add(tr("Draw only these"), {}, &RunList::drawOnlyHighlighted);
-    add(tr("Rename"), Qt::Key_F2, [this] { edit(currentIndex().siblingAtColumn(0)); });
+    add(tr("Rename"), Qt::Key_F2, &RunList::renameRun);
     add(tr("Remove…"), QKeySequence::Delete, &RunList::askToRemove);
     setContextMenuPolicy(Qt::ActionsContextMenu);
 }
@@ -109,14 +111,12 @@ void RunList::refresh()
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
     horizontalHeader()->setMaximumSectionSize(kMaxRunColumnWidth.rounded());
     setMinimumHeight(horizontalHeader()->sizeHint().height() + 2 * kRunRowHeight.rounded());
-    if (state() != EditingState) {
-        fitColumns();
-    }
+    fitColumns();
     followSelection();
     viewport()->update();
 }
 
-/// A column never shrinks during a run, so that the table stands still.
+/// A column never shrinks during a run or a renaming, so that the table stands still.
 void RunList::fitColumns()
 {
     QHeaderView& header = *horizontalHeader();
@@ -125,7 +125,7 @@ void RunList::fitColumns()
     for (int column = 0; column < header.count(); ++column) {
         const int needed =
             std::max(header.sectionSizeHint(column), sizeHintForColumn(column)) + kRunColumnGap.rounded();
-        const bool mayShrink = !m_lab.control().isInProgress();
+        const bool mayShrink = !m_lab.control().isInProgress() && state() != EditingState;
         header.resizeSection(column, mayShrink ? needed : std::max(needed, header.sectionSize(column)));
     }
     header.setSortIndicatorShown(true);
@@ -161,6 +161,12 @@ void RunList::restoreSettings()
     if (const QString problem = m_lab.restoreSettingsOf(run); !problem.isEmpty()) {
         Q_EMIT failed(problem);
     }
+}
+
+void RunList::renameRun()
+{
+    setColumnWidth(0, kMaxRunColumnWidth.rounded());
+    edit(currentIndex().siblingAtColumn(0));
 }
 
 void RunList::toggleChecks()

@@ -41,6 +41,7 @@ private:
     void followSelection();
     void restoreSort();
     void restoreSettings();
+    void renameRun();
     void toggleChecks();
     void drawOnlyHighlighted();
 

@@ -67,7 +67,10 @@ std::optional<double> numericSetting(const LabRun& run, const std::string& key)
 
 QString rowNameOf(const LabRun& run)
 {
-    const QString name = run.name.isEmpty() && run.isReplay ? RunTable::tr("replayed") : run.name;
+    QString name = run.name;
+    if (name.isEmpty() && run.summary && run.summary->outcome != RunState::finished) {
+        name = run.summary->outcome == RunState::stopped ? RunTable::tr("stopped") : RunTable::tr("unfinished");
+    }
     return name.isEmpty() ? QStringLiteral("#%1").arg(run.number) : RunTexts::numbered(run, name);
 }
 
@@ -81,7 +84,10 @@ void RunTable::refresh()
     const auto nameCell = [](const LabRun& run) { return Cell{rowNameOf(run), run.number}; };
     std::vector<Column> columns = {{.title = tr("Run"), .cell = nameCell, .isNumeric = false}};
     std::ranges::move(settingColumns(), std::back_inserter(columns));
-    std::ranges::move(resultColumns(), std::back_inserter(columns));
+    // The results stay in view, however many settings differ.
+    constexpr std::ptrdiff_t kMaxLeadingColumns = 4;
+    const std::vector<Column> results = resultColumns();
+    columns.insert(columns.begin() + std::min(std::ssize(columns), kMaxLeadingColumns), results.begin(), results.end());
     const bool hasSameShape =
         m_rows == m_lab.history().runs() && std::ranges::equal(columns, m_columns, {}, &Column::title, &Column::title);
     if (!hasSameShape) {
@@ -103,7 +109,7 @@ std::vector<RunTable::Column> RunTable::settingColumns() const
     std::vector<std::string> keys = RunComparison(m_comparable).differingKeys();
     const bool hasOtherData = m_comparable.size() < m_lab.history().runs().size();
     if (hasOtherData && std::ranges::count(keys, kDataSetting) == 0) {
-        keys.insert(keys.begin(), kDataSetting);
+        keys.emplace_back(kDataSetting);
     }
     std::vector<Column> columns;
     for (const std::string& key : keys) {

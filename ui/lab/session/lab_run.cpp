@@ -20,9 +20,6 @@ constexpr std::size_t kMaxEvents = 5000;
 constexpr std::size_t kMaxActivitiesPerWorker = 200;
 constexpr double kPaceCheckS = 2.0;
 constexpr int kMaxWorkerCurves = 64;
-constexpr std::size_t kMinMoments = 20;
-constexpr std::size_t kMaxMoments = 2000;
-constexpr std::size_t kMaxRememberedWorkerRows = 100'000;  // A moment holds a few hundred bytes per worker.
 
 void appendPercent(SeriesBuffer& curve, double timeS, std::optional<double> fraction)
 {
@@ -101,7 +98,7 @@ void LabRun::add(const RunUpdate& update)
         addMeasurements(preview);
     }
     if (!update.delta.records.empty() || !update.delta.events.empty()) {
-        rememberMoment();
+        m_statuses.add(m_latest, scenario.workers.count);
     }
 }
 
@@ -162,6 +159,9 @@ void LabRun::addRecord(const Record& record)
         addScores(record);
         m_latest.scored = m_latest.measured;
     }
+    LabMoment recorded{.status = {}, .measured = m_latest.measured, .scored = m_latest.scored};
+    recorded.status.timeS = record.metrics.timeS;
+    m_records.add(recorded, scenario.workers.count);
 }
 
 void LabRun::addMeasurements(const Record& record)
@@ -261,21 +261,6 @@ void LabRun::addScores(const Record& record)
     }
 }
 
-void LabRun::rememberMoment()
-{
-    if (!m_moments.empty() && m_latest.status.timeS < m_moments.back().status.timeS + m_momentIntervalS) {
-        return;
-    }
-    m_moments.push_back(m_latest);
-    const std::size_t affordable = kMaxRememberedWorkerRows / std::size_t(scenario.workers.count);
-    if (m_moments.size() > std::clamp(affordable, kMinMoments, kMaxMoments)) {
-        // Every second moment is dropped, and later ones are remembered as rarely as the remaining ones.
-        std::size_t index = 0;
-        std::erase_if(m_moments, [&index](const LabMoment&) { return index++ % 2 == 1; });
-        m_momentIntervalS = m_latest.status.timeS / double(m_moments.size());
-    }
-}
-
 const RunSettings& LabRun::settings() const
 {
     if (m_settings.empty()) {
@@ -303,13 +288,19 @@ std::vector<LocalizedText> LabRun::notes() const
     return m_notes.value_or(std::vector<LocalizedText>());
 }
 
+/// Such a result holds even if the tables of the folder are unread or have been cut short.
+bool LabRun::hasSavedResult() const
+{
+    return !engine && summary && summary->score;
+}
+
 MetricsRow LabRun::totals() const
 {
     MetricsRow row;
-    if (m_latest.measured) {
-        row = m_latest.measured->metrics;
-    } else if (summary) {
+    if (hasSavedResult()) {
         row = summary->final.metrics;
+    } else if (m_latest.measured) {
+        row = m_latest.measured->metrics;
     }
     if (summary) {
         row.bytesSent += summary->dataUpload.bytes;
@@ -343,14 +334,18 @@ Result<ScenarioDocument> LabRun::repeatedDocument() const
     return document.withFaults(mostComplete.repeatedScenario().faults);
 }
 
-const LabMoment& LabRun::momentAt(double timeS) const
+LabMoment LabRun::momentAt(double timeS) const
 {
-    if (m_moments.empty() || timeS >= m_latest.status.timeS) {
+    const LabMoment* withStatus = m_statuses.at(timeS);
+    if (withStatus == nullptr || timeS >= m_latest.status.timeS) {
         return m_latest;
     }
-    const auto later =
-        std::ranges::upper_bound(m_moments, timeS, {}, [](const LabMoment& moment) { return moment.status.timeS; });
-    return later == m_moments.begin() ? *later : *std::prev(later);
+    LabMoment moment = *withStatus;
+    if (const LabMoment* withRecords = m_records.at(timeS)) {
+        moment.measured = withRecords->measured;
+        moment.scored = withRecords->scored;
+    }
+    return moment;
 }
 
 std::optional<Transfer> LabRun::toTarget() const
@@ -380,9 +375,12 @@ TargetOutcome LabRun::targetOutcome() const
 
 std::optional<double> LabRun::quality() const
 {
+    if (hasSavedResult()) {
+        return summary->score;
+    }
     const auto& record = scenario.workload == Workload::training ? m_latest.scored : m_latest.measured;
     if (!record) {
-        return summary ? summary->score : std::nullopt;
+        return std::nullopt;
     }
     return qualityAt(*record, scenario, m_curves.trueMean);
 }

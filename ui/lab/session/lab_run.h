@@ -9,6 +9,7 @@
 #include "engine/run/metrics/ranking.h"
 #include "engine/run/run.h"
 #include "engine/scenario/run_settings.h"
+#include "ui/lab/session/moment_log.h"
 #include "ui/lab/session/rule_session.h"
 #include "ui/lab/session/series_buffer.h"
 
@@ -23,14 +24,6 @@
 namespace gossip::ui {
 
 inline constexpr double kMinStandstillS = 1.0;  ///< Shorter waits are a normal part of synchronous training.
-
-/// The state of a run at one time, as the map shows it.
-struct LabMoment {
-    RunStatus status;
-    std::shared_ptr<const Record> measured;  ///< The latest record; null before the first.
-    std::shared_ptr<const Record> scored;    ///< The latest record with an evaluation; null before the first.
-    bool isOwnView = false;                  ///< True while the leader is gone, and the records cover only this PC.
-};
 
 /// The curves of one worker. They have gaps while it is down.
 struct WorkerCurves {
@@ -109,8 +102,8 @@ public:
     [[nodiscard]] MetricsRow totals() const;
     [[nodiscard]] bool hasStarted() const { return m_latest.status.faults != nullptr; }  ///< True after one update.
     [[nodiscard]] const LabMoment& latest() const { return m_latest; }
-    /// Returns the last remembered moment at or before \p timeS, or else the first. Long runs are thinned evenly.
-    [[nodiscard]] const LabMoment& momentAt(double timeS) const;
+    /// Returns the run as it was at \p timeS, with the last measurements that had been taken by then.
+    [[nodiscard]] LabMoment momentAt(double timeS) const;
     [[nodiscard]] const LabCurves& curves() const { return m_curves; }
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
     /// Returns the past and present faults: the injected ones, followed by the real outages of other PCs.
@@ -140,6 +133,7 @@ public:
     [[nodiscard]] bool hasFallenBehind() const;
 
 private:
+    [[nodiscard]] bool hasSavedResult() const;
     void addActivities(const std::vector<Activity>& added);
     void addEvents(const std::vector<Event>& added);
     void addRecord(const Record& record);
@@ -147,12 +141,12 @@ private:
     void addWorkerMeasurements(const Record& record);
     void addLessonTimeSeries(const Record& record);
     void addScores(const Record& record);
-    void rememberMoment();
 
     LabMoment m_latest;
-    std::vector<LabMoment> m_moments;
-    double m_momentIntervalS = 0.0;  ///< The least time between two remembered moments.
-    double m_measuredS = -1.0;       ///< The time of the latest record or preview on the curves.
+    // A record arrives only after its evaluation, so the statuses and the records are remembered at times of their own.
+    MomentLog m_statuses;
+    MomentLog m_records;
+    double m_measuredS = -1.0;  ///< The time of the latest record or preview on the curves.
     LabCurves m_curves;
     std::vector<Event> m_events;
     std::map<int, std::deque<Activity>> m_activities;

@@ -82,6 +82,10 @@ void LabSession::connectHistory()
 {
     connect(&m_history, &RunHistory::runSelected, this, [this] {
         m_hasNewSettings = false;
+        // A warning is about the run that has just ended. From now on it is among the notes of that run.
+        if (m_control.failure() && m_control.failure()->isWarning()) {
+            m_control.clearFailure();
+        }
         Q_EMIT runsChanged();
     });
     connect(&m_history, &RunHistory::changed, this, &LabSession::runsChanged);

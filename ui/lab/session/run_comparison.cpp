@@ -81,6 +81,9 @@ QString RunComparison::value(const LabRun& run, const std::string& key)
     if (key == "protocol.id") {
         return RunTexts::shortName(run);
     }
+    if (key == kDataSetting && scenario.workload == Workload::training && scenario.dataset.isPoints()) {
+        return choiceText("dataset.points.shape", nameOf(scenario.dataset.points.shape));
+    }
     if (key == kDataSetting) {
         return dataName(scenario);
     }

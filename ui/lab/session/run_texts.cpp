@@ -437,7 +437,7 @@ QString RunTexts::exportedModel(const LabRun& run)
     if (!score || std::abs(*score - *run.quality()) < kLargeDifference) {
         return {};
     }
-    return tr("The exported model gets %1.").arg(percentText(score));
+    return tr("Export model saves a model that gets %1.").arg(percentText(score));
 }
 
 QString RunTexts::state(const LabRun& run)
