@@ -27,6 +27,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kLabRefreshMs = 100;
+constexpr int kFullSpeedRefreshMs = 250;  // At full speed, whatever the window takes is taken from the workers.
 constexpr Px kSidebarWidth(280);
 constexpr Px kChartsHeight(480);
 constexpr Px kRunListHeight(165);
@@ -68,7 +69,6 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
 void LabPage::connectSignals()
 {
     m_refreshTimer.setSingleShot(true);
-    m_refreshTimer.setInterval(kLabRefreshMs);
     connect(&m_refreshTimer, &QTimer::timeout, this, &LabPage::refresh);
     connect(&m_lab, &LabSession::updated, this, &LabPage::scheduleRefresh);
     connect(&m_lab.pcs(), &LabPcs::statusChanged, this, &LabPage::scheduleRefresh);
@@ -189,7 +189,9 @@ QString LabPage::advice() const
 void LabPage::scheduleRefresh()
 {
     if (isVisible() && !m_refreshTimer.isActive()) {
-        m_refreshTimer.start();
+        const LabRunPtr run = m_lab.runInProgress();
+        const bool isAtFullSpeed = run && paceOf(run->scenario) == RunPace::fullSpeed;
+        m_refreshTimer.start(isAtFullSpeed ? kFullSpeedRefreshMs : kLabRefreshMs);
     }
 }
 

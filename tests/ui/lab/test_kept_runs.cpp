@@ -139,7 +139,7 @@ private Q_SLOTS:
         QSettings().sync();
 
         m_rig->open();
-        QCOMPARE(m_rig->rows().cells("Run"), QStringList({"#3", "#2", "#1"}));
+        QCOMPARE(m_rig->rows().cells("Run"), QStringList({"#3: unfinished", "#2", "#1"}));
         QCOMPARE(m_rig->curveNames("Accuracy").size(), 3);
         QVERIFY(m_rig->lab().history().runs().back()->summary->outcome != RunState::finished);
     }
@@ -217,6 +217,21 @@ private Q_SLOTS:
         QVERIFY(dataKeyOf(cropped) != dataKeyOf(whole));
     }
 
+    void aTableThatWasCutShortDoesNotChangeTheResult()
+    {
+        const QString table = makeRuns(1).front() + "/metrics.csv";
+        const QString traffic = m_rig->rows().cell(0, "Traffic");
+        const std::optional<double> score = m_rig->lab().history().runs().front()->quality();
+        m_rig->close();
+        QVERIFY(QFile::resize(table, QFileInfo(table).size() / 5));
+        m_rig->open();
+        const LabRunPtr run = m_rig->lab().history().runs().front();
+        QVERIFY(run->hasStarted());
+        QCOMPARE(run->quality(), score);
+        QCOMPARE(run->totals().timeS, 2.0);
+        QCOMPARE(m_rig->rows().cell(0, "Traffic"), traffic);
+    }
+
     void aDamagedFolderCostsOnlyItsRow()
     {
         const QStringList folders = makeRuns(6);
@@ -229,7 +244,7 @@ private Q_SLOTS:
         m_rig->open();
         const QStringList listed = m_rig->rows().cells("Run");
         QCOMPARE(listed.front(), "#6");
-        QVERIFY(listed.contains("#3"));  // Its tables still tell how it went.
+        QVERIFY(listed.contains("#3: unfinished"));  // Its tables still tell how it went.
         QVERIFY(!listed.contains("#2"));
         QVERIFY(!listed.contains("#1"));
         QVERIFY(m_rig->curveNames("Accuracy").contains("#6: 7 workers"));

@@ -205,7 +205,7 @@ private Q_SLOTS:
         for (const QString& name : kCharts) {
             before[name] = m_rig->chart(name).grab().toImage();
         }
-        user::pointAt(*accuracy().viewport(), placeAt(accuracy(), 0.2 / rangeOf(accuracy()).second));
+        user::pointAt(*accuracy().viewport(), placeAt(accuracy(), 0.21 / rangeOf(accuracy()).second));
         const QString reading = QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText();
         QVERIFY2(!reading.contains("#2"), qPrintable(reading));
         for (const LabRunPtr& run : {runs[0], runs[2]}) {
@@ -221,6 +221,21 @@ private Q_SLOTS:
         user::pointAwayFrom(*accuracy().viewport());
         for (const QString& name : kCharts) {
             QVERIFY2(m_rig->chart(name).grab().toImage() == before[name], qPrintable(name));
+        }
+    }
+
+    void lookingBackShowsTheTestThatTheCrosshairReads()
+    {
+        const LabRunPtr run = m_rig->runToTheEnd();
+        const QList<test::CsvRow> evaluations = evaluationsOf(*run);
+        // Each of these times is nearer to the next test than to the last.
+        for (const int index : {0, 1, 2}) {
+            const double timeS = evaluations[index]["time_s"].toDouble() + 0.15;
+            const double expected = evaluations[index]["test_accuracy"].toDouble();
+            QCOMPARE(run->momentAt(timeS).scored->metrics.testAccuracy.value_or(-1.0), expected);
+            const QString reading = QTextDocumentFragment::fromHtml(accuracy().readingAt(timeS)).toPlainText();
+            const double read = QRegularExpression(R"(#1\D+([\d.]+))").match(reading).captured(1).toDouble();
+            QVERIFY2(std::abs(read - 100.0 * expected) < 0.06, qPrintable(reading));
         }
     }
 

@@ -298,6 +298,34 @@ private Q_SLOTS:
         QCOMPARE(courseOf(table, 1, "worker"), QStringList("1"));
         QCOMPARE(courseOf(table, 1, "alive").size(), 2);
     }
+
+    void theWorkersTableTellsWhenOneWasDisconnected()
+    {
+        m_rig->load({R"(faults=[{"at_s": 0.55, "for_s": 1, "kind": "partition", "groups": [[0, 2], [1]]}])"});
+        m_rig->runToTheEnd();
+        const QList<test::CsvRow> table = exportWith("CSV per worker");
+        QVERIFY(table.size() > 30);
+        for (const test::CsvRow& row : table) {
+            const double timeS = row["time_s"].toDouble();
+            int expected = 2;
+            if (0.55 < timeS && timeS < 1.55) {
+                expected = row["worker"] == "1" ? 0 : 1;
+            }
+            QCOMPARE(row["connected_workers"].toInt(), expected);
+        }
+    }
+
+    void theResultsStayInViewWhenManySettingsDiffer()
+    {
+        m_rig->runToTheEnd();
+        m_rig->load({"workers.count=4", "protocol.probability=0.2", "training.batch=8", "training.learning_rate=0.05",
+                     "training.momentum=0.5", "network.latency_ms=3", "seed=2"});
+        m_rig->runToTheEnd();
+        const QTableView& view = m_rig->rows().view();
+        const int column = int(m_rig->rows().titles().indexOf("Accuracy"));
+        QVERIFY(m_rig->rows().titles().contains("Momentum"));
+        QVERIFY(view.columnViewportPosition(column) + view.columnWidth(column) <= view.viewport()->width());
+    }
 };
 
 QTEST_MAIN(TestRunList)

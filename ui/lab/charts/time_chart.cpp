@@ -11,6 +11,7 @@
 #include <QGraphicsLayout>
 #include <QKeyEvent>
 #include <QLineSeries>
+#include <QPaintEngine>
 #include <QPushButton>
 #include <QToolTip>
 #include <QValueAxis>
@@ -104,6 +105,9 @@ TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, 
     setAccessibleDescription(
         tr("The wheel or + and − zoom, dragging or Shift with the arrow keys pans, and 0 resets. A "
            "double click or Enter enlarges a chart."));
+    // Qt Charts moves the lines into a new plot area only later.
+    connect(chart(), &QChart::plotAreaChanged, this, &TimeChart::redrawLines);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &TimeChart::updateSeries);
     setRole(m_reset, "link");
     m_reset->setFocusPolicy(Qt::NoFocus);
     m_reset->hide();
@@ -140,7 +144,6 @@ void TimeChart::showFigure()
     m_inView = m_zoom ? croppedFigure(m_figure, *m_zoom) : m_figure;
     m_axes.fit(m_inView);
     updateSeries();
-    viewport()->update();
 }
 
 void TimeChart::setCrosshair(std::optional<double> x)
@@ -197,6 +200,7 @@ void TimeChart::updateSeries()
             m_series[i]->replace(points);
         }
     }
+    redrawLines();
 }
 
 /// Returns the points of \p line as fractions of the plot's width and height, whatever the scales of the axes.
@@ -268,14 +272,39 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
         drawTargetLabel(*painter);
         drawLineLabels(*painter);
     }
+}
+
+/// Drawing the lines takes far longer than moving the crosshair may, so they are kept as an image until they change.
+void TimeChart::paintEvent(QPaintEvent*)
+{
+    QPainter painter(viewport());
+    // The engine's device is the window or, for "Save image", an image with a higher resolution.
+    const double pixelRatio = painter.paintEngine()->paintDevice()->devicePixelRatio();
+    const QRect area = viewport()->rect();
+    if (m_lineLayer.isNull() || m_lineLayer.devicePixelRatio() != pixelRatio) {
+        m_lineLayer = QPixmap(area.size() * pixelRatio);
+        m_lineLayer.setDevicePixelRatio(pixelRatio);
+        m_lineLayer.fill(theme().panel);
+        QPainter layerPainter(&m_lineLayer);
+        layerPainter.setRenderHints(renderHints());
+        render(&layerPainter, area, area);
+    }
+    painter.drawPixmap(0, 0, m_lineLayer);
+    painter.setRenderHints(renderHints());
     if (m_crosshair) {
-        drawCrosshair(*painter);
+        drawCrosshair(painter);
     }
     if (hasFocus() && m_showsFocus) {
-        painter->setPen(theme().primary);
-        painter->setBrush(Qt::NoBrush);
-        painter->drawRoundedRect(QRectF(viewport()->rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4.0, 4.0);
+        painter.setPen(theme().primary);
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(QRectF(area).adjusted(0.5, 0.5, -0.5, -0.5), 4.0, 4.0);
     }
+}
+
+void TimeChart::redrawLines()
+{
+    m_lineLayer = {};
+    viewport()->update();
 }
 
 void TimeChart::drawCrosshair(QPainter& painter) const

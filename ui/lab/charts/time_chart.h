@@ -55,6 +55,7 @@ Q_SIGNALS:
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
     void drawBackground(QPainter* painter, const QRectF& exposed) override;
     void drawForeground(QPainter* painter, const QRectF& exposed) override;
     bool viewportEvent(QEvent* event) override;
@@ -71,6 +72,7 @@ private:
     void placeAxes();
     void updateSeries();
     void showFigure();
+    void redrawLines();
     void changeZoom(const ChartZoom& zoom);
     void moveCrosshair(std::optional<double> x);
     void stepCrosshair(double direction);
@@ -101,6 +103,7 @@ private:
     QString m_emptyText;
     Axes m_axes;  ///< Its positions are in points, as in reports. pixelsPerPoint() converts them.
     std::optional<double> m_crosshair;
+    QPixmap m_lineLayer;  ///< All but the crosshair. Null if it must be drawn again.
     QPushButton* m_reset;
     QValueAxis* m_timeAxis;
     QValueAxis* m_valueAxis;

@@ -21,6 +21,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kMapFrameMs = 33;
+constexpr int kFullSpeedMapFrameMs = 66;           // The frames are then taken from the workers.
 constexpr std::uint64_t kMaxDrawnLinks = 260;      // Directed links; all those of 16 workers.
 constexpr std::size_t kMaxLinksBetweenCards = 66;  // Of more, only fragments would show in the gaps.
 constexpr std::size_t kMaxThickLinks = 24;
@@ -67,7 +68,6 @@ WorkerMap::WorkerMap(const LabSession& lab, QWidget* parent)
     setMinimumSize(160, 160);
     setAttribute(Qt::WA_OpaquePaintEvent);
     m_clock.start();
-    m_frameTimer.setInterval(kMapFrameMs);
     connect(&m_frameTimer, &QTimer::timeout, this, [this] {
         m_animator.advance(animationS());
         if (m_animator.dots().empty()) {
@@ -86,6 +86,7 @@ void WorkerMap::rebuild()
     const Scenario& scenario = m_lab.shownScenario();
     m_replicas = ReplicaPainter(scenario, m_lab.shownDataset(), m_lab.isLoadingPreview());
     m_layout = layOutMap(scenario, m_replicas.shape(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
+    m_frameTimer.setInterval(paceOf(scenario) == RunPace::fullSpeed ? kFullSpeedMapFrameMs : kMapFrameMs);
     m_animator.clear();
     m_marked.reset();
     const bool isEnlargedWorkerGone = m_enlarged && *m_enlarged >= effectiveWorkerCount(scenario);

@@ -49,6 +49,9 @@ QString RunComparison::label(const LabRun& run) const
             phrases << phrase(run, key);
         }
     }
+    if (phrases.size() > 1) {
+        phrases.removeAll(tr("no faults"));
+    }
     return phrases.isEmpty() ? RunTexts::shortName(run) : joinedDifferences(phrases);
 }
 

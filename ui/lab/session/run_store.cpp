@@ -145,7 +145,11 @@ Result<std::vector<LocalizedText>> readCurves(LabRun& run)
     GOSSIP_TRY_ASSIGN(RunFiles files, readRunFolder(nativeFolderOf(run)));
     const std::vector<LocalizedText> warnings = files.readWarnings;
     run.scenario = files.scenario;
+    const MetricsRow savedEnd = run.summary->final.metrics;
     run.summary = files.summary.value_or(interruptedSummary());
+    if (run.summary->final.metrics.timeS < savedEnd.timeS) {  // The table has been cut short.
+        run.summary->final.metrics = savedEnd;
+    }
     RunReplay replay(std::move(files), run.summary->outcome);
     for (RunUpdate update; replay.next(update);) {
         run.add(update);

@@ -25,7 +25,7 @@ int highestStoredRunNumber();  ///< It is 0 if there are no entries.
 /// folder is missing or damaged, or is still being written. Its entry stays, because a drive may come back.
 std::vector<std::shared_ptr<LabRun>> readStoredRuns(const std::stop_token& stop);
 
-/// Adds the records and the events of its folder to \p run, which must not have had any update.
+/// Adds the records and the events of its folder to \p run, which must have a summary and no update yet.
 /// \return A message for each table that could be read only in part.
 Result<std::vector<LocalizedText>> readCurves(LabRun& run);
 
