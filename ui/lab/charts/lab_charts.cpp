@@ -25,6 +25,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kCurveLabelWidth = 136;
+constexpr int kNarrowCurveLabelWidth = 90;
 constexpr Px kMinWidthForTwoCharts(460);
 constexpr Px kMinWidthForToolsBesideTitle(600);
 
@@ -270,10 +271,11 @@ void LabCharts::arrange()
     if (hasEnlargedChart()) {
         shown = {m_enlarged};
     }
+    const int labelWidth = mustChoose ? kNarrowCurveLabelWidth : kCurveLabelWidth;
     for (const Panel* panel : panels()) {
         const bool isTopmost = panel == shown.front();
         panel->widget->setVisible(std::ranges::count(shown, panel) > 0);
-        panel->chart->setLabeling(isTopmost || panel == &m_observed ? kCurveLabelWidth : 0, isTopmost);
+        panel->chart->setLabeling(isTopmost || panel == &m_observed ? labelWidth : 0, isTopmost);
     }
     m_lowerRow->setVisible(!m_loss.widget->isHidden() || !m_divergence.widget->isHidden());
     m_toDivergence->setVisible(mustChoose && !hasEnlargedChart());
@@ -308,10 +310,13 @@ void LabCharts::refresh()
     const ChartContents contents(m_lab, m_view);
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
     const LabRunPtr& run = m_lab.history().selected();
+    // At the end of a short curve, its name would cover the longer ones.
+    const bool showsOneRace = m_lab.drawnRuns().size() <= m_lab.history().shownRuns().size();
+    const bool doCurvesEndTogether =
+        m_view.against == ChartView::Against::time && (showsOneRace || m_view.showsEachWorker);
     for (const Panel* panel : panels()) {
         panel->chart->setZoom(m_view.zoom);
-        // Only in time do the curves end together. Otherwise the name of a short one would cover the longer ones.
-        panel->chart->setLabelsBeside(m_view.against != ChartView::Against::time);
+        panel->chart->setLabelsBeside(!doCurvesEndTogether);
     }
     m_main.chart->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
     m_loss.chart->setFigure(contents.losses());

@@ -58,7 +58,12 @@ RunList::RunList(LabSession& lab, QWidget* parent)
     });
     connect(itemDelegateForColumn(0), &QAbstractItemDelegate::closeEditor, this, &RunList::refresh,
             Qt::QueuedConnection);
-    connect(m_sorted, &QAbstractItemModel::modelReset, this, &RunList::restoreSort);
+    connect(m_sorted, &QAbstractItemModel::modelReset, this, [this] {
+        restoreSort();
+        for (int column = 0; column < m_table->columnCount(); ++column) {
+            setColumnWidth(column, 1);  // Its width was that of another column, and fitColumns() may not shrink it.
+        }
+    });
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         const std::vector<LabRunPtr> highlighted = highlightedRuns();
         const bool keepsSelectedRun = std::ranges::count(highlighted, m_lab.history().selected()) > 0;

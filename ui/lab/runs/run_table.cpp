@@ -217,7 +217,7 @@ QVariant RunTable::headerData(int section, Qt::Orientation orientation, int role
     case Qt::ToolTipRole:
         return column.help;
     case Qt::TextAlignmentRole:
-        return int(Qt::AlignVCenter | (column.isNumeric ? Qt::AlignRight : Qt::AlignLeft));
+        return int(Qt::AlignVCenter | (section == 0 ? Qt::AlignLeft : Qt::AlignRight));
     default:
         return {};
     }
