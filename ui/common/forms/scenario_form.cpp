@@ -137,9 +137,6 @@ Result<ScenarioDocument> withField(const ScenarioDocument& document, const std::
         settings = divideClassesAmongSites(scenario);
     } else if (path == "topology.id" && choice == "edges" && scenario.topology.id != choice) {
         settings = ringOfLinks(scenario);
-    } else if (path == kDatasetIdPath && choice != scenario.dataset.id && hasSiteClasses) {
-        scenario.dataset.id = choice;
-        settings = divideClassesAmongSites(scenario);
     }
     settings.push_back(path + "=" + json);
     return document.with(settings);
