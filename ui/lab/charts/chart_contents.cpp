@@ -124,7 +124,7 @@ ChartContents::ChartContents(const LabSession& lab, const ChartView& view)
     if (m_view.showsEachWorker) {
         m_drawn = {m_selected};
     }
-    std::ranges::stable_partition(m_drawn, [this](const LabRunPtr& run) { return run != m_selected; });
+    std::stable_partition(m_drawn.begin(), m_drawn.end(), [this](const LabRunPtr& run) { return run != m_selected; });
     m_common.x = horizontalAxis();
     if (isSelectedRunDrawn()) {
         addFaultSpans(m_common, RunTexts::marks(*m_selected));

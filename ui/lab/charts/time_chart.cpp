@@ -13,6 +13,7 @@
 #include <QLineSeries>
 #include <QPaintEngine>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QToolTip>
 #include <QValueAxis>
 #include <QWheelEvent>
@@ -65,6 +66,18 @@ std::vector<CrosshairReading> readingsAt(const report::LineFigure& figure, const
     }
     std::ranges::stable_sort(readings, std::greater(), [](const CrosshairReading& each) { return each.point->y; });
     return readings;
+}
+
+/// Shortens \p name to \p width pixels. A name that lists several settings loses whole ones, as long as one is left.
+QString elidedName(const QString& name, const QFontMetrics& metrics, int width)
+{
+    static const QRegularExpression comma(QStringLiteral(R"(, |\x{3001})"));
+    const QString elided = metrics.elidedText(name, Qt::ElideRight, width);
+    const qsizetype lastComma = elided.lastIndexOf(comma);
+    if (elided == name || lastComma < 0) {
+        return elided;
+    }
+    return elided.left(lastComma) + elided.back();
 }
 
 QString valueWithUnit(const report::Axis& axis, double value, int digits)
@@ -389,8 +402,7 @@ void TimeChart::drawLineLabel(QPainter& painter, const report::Line& line, doubl
     const bool isBold = pen.widthF() > scaled(1.0);
     painter.setFont(uiFont(int(kChartTextSize * m_magnification), isBold));
     painter.setPen(isDashed || isGray ? theme().muted : pen.color());
-    const QString name = painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, room);
-    drawOnBackdrop(painter, {left, centerY}, name);
+    drawOnBackdrop(painter, {left, centerY}, elidedName(engineText(line.name), painter.fontMetrics(), room));
 }
 
 QString TimeChart::readingAt(double x) const
