@@ -132,7 +132,8 @@ void measureList(Language& language)
     window->lab().control().setPace(0.0);
     for (int run = 0; run < kRuns; ++run) {
         startRun(window->lab(), "lab-unreliable-network",
-                 {"protocol.id=gosgd", "stop.seconds=10", "seed=" + std::to_string(run), "workers.count=" + std::to_string(2 + run % 7)});
+                 {"protocol.id=gosgd", "stop.seconds=10", "seed=" + std::to_string(run),
+                  "workers.count=" + std::to_string(2 + run % 7)});
         waitForEnd(window->lab());
     }
     window.reset();
