@@ -127,7 +127,7 @@ std::vector<FieldInfo> formFields(const Scenario& scenario)
 
 Result<ScenarioDocument> withField(const ScenarioDocument& document, const std::string& path, const std::string& json)
 {
-    Scenario scenario = document.scenario();
+    const Scenario& scenario = document.scenario();
     const std::string choice = parseJsonValue(json).toString().toStdString();
     const bool hasSiteClasses = !scenario.dataset.partition.classes.empty();
     Settings settings;
