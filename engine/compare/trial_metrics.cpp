@@ -43,16 +43,12 @@ CurvePoint curvePointOf(const Record& record, Metric metric, std::optional<doubl
 {
     constexpr double kMissing = std::numeric_limits<double>::quiet_NaN();
     const MetricsRow& row = record.metrics;
-    CurvePoint point{.timeS = row.timeS,
-                     .bytes = row.bytesSent,
-                     .accuracy = scoreOf(row, metric).value_or(kMissing),
-                     .loss = row.trainLoss.value_or(kMissing),
-                     .consensusDistance = row.consensusDistance.value_or(kMissing),
-                     .averagingError = averagingError(record, trueMean).value_or(kMissing)};
-    if (record.averagedModelAttainable) {
-        point.averagedAccuracy = averagedScore(row, metric).value_or(kMissing);
-    }
-    return point;
+    return {.timeS = row.timeS,
+            .bytes = row.bytesSent,
+            .accuracy = scoreOf(row, metric).value_or(kMissing),
+            .loss = row.trainLoss.value_or(kMissing),
+            .consensusDistance = row.consensusDistance.value_or(kMissing),
+            .averagingError = averagingError(record, trueMean).value_or(kMissing)};
 }
 
 std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
@@ -82,7 +78,8 @@ std::vector<std::string> trialLabelNames(const ComparisonPlan& plan)
     std::vector<std::string> names{"run", "variant", "protocol", "seed"};
     names.insert(names.end(), plan.keys.begin(), plan.keys.end());
     if (plan.searches) {
-        names.insert(names.end(), {"tuning", "chosen", compare::kLearningRateKey, "exchange_rate", "coupling"});
+        names.insert(names.end(), {"tuning", "chosen", compare::kLearningRateKey, "exchange_rate", "coupling",
+                                   compare::kRunningAverageKey});
     }
     return names;
 }
@@ -107,6 +104,7 @@ std::vector<CsvBuilder> trialLabels(const ComparisonPlan& plan, const std::vecto
             const bool isChosen = !run.isTuning && plan.recommended[run.variant] == run.tuned;
             csv.field(int(run.isTuning)).field(int(isChosen));
             csv.field(run.tuned.learningRate).field(run.tuned.exchangeRate).field(run.tuned.coupling);
+            csv.field(std::optional<double>(run.tuned.runningAverage));
         }
     }
     return labels;

@@ -7,7 +7,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <limits>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,8 +24,6 @@ struct CurvePoint {
     double loss = 0.0;  ///< The training loss.
     double consensusDistance = 0.0;
     double averagingError = 0.0;  ///< The root mean square of WorkerRow::value minus its mean at the start.
-    /// Like `accuracy`, for the output model, while the workers can reach each other to form it.
-    double averagedAccuracy = std::numeric_limits<double>::quiet_NaN();
 };
 
 /// Returns one point per record. The first record must be that of the start.

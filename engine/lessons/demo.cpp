@@ -52,38 +52,34 @@ std::vector<DemoOutcome::Example> unseenExamples(const Evaluation& tested, const
 /// Throws if \p json lacks a value or has an empty curve.
 Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const ScenarioDocument& threeFactories)
 {
-    const auto racer = [&json](const char* protocol) {
+    const auto racer = [&json](const std::string& protocol) {
         const nlohmann::json& measured = json.at("protocols").at(protocol);
         const nlohmann::json& curve = measured.at("times_to_accuracy");
         std::ignore = curve.at(0);  // This throws if the curve is empty.
-        return MeasuredRaces::Racer{protocol, curve, measured.at("reached")};
+        return MeasuredRaces::Racer{protocol, curve, measured.at("reached"), measured.at("waited_share")};
     };
     const auto rival = [&](const char* protocol) {
         const nlohmann::json& duel = json.at("against").at(protocol);
         return MeasuredRaces::Rival{racer(protocol), duel.at("winner"), duel.at("won"), duel.at("lost")};
     };
-    const MeasuredRaces::Racer gossip = racer("update-gossip");
     Settings settings = json.at("set");
-    settings.insert(settings.end(),
-                    {"clock=simulated", "protocol.id=" + gossip.protocol, "seed=" + json.at("typical_seed").dump()});
+    settings.insert(settings.end(), {"clock=simulated", "seed=" + json.at("typical_seed").dump()});
     GOSSIP_TRY_ASSIGN(const ScenarioDocument race, threeFactories.with(settings));
     return MeasuredRaces{.typicalRace = race,
                          .count = json.at("races"),
-                         .gossip = gossip,
+                         .gossip = racer(threeFactories.scenario().protocol.id),
                          .allReduce = rival("allreduce"),
                          .localSgd = rival("local-sgd"),
-                         .goSgd = racer("gosgd")};
+                         .updateGossip = racer("update-gossip")};
 }
 
 }  // namespace
 
 Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run)
 {
-    Settings settings = {"training.learning_rate=0.015"};  // The factories learn slowly enough to be watched.
+    Settings settings;
     if (run == DemoRun::alone) {
         settings.emplace_back("protocol.id=isolated");
-    } else {
-        settings.insert(settings.end(), {"protocol.id=update-gossip", "protocol.density=0.33"});
     }
     if (run == DemoRun::broken) {
         // In the first seconds, the accuracy swings by tens of points with or without a cut, because the classes are
@@ -106,6 +102,7 @@ Result<DemoOutcome> demoOutcome(Run& run, const DatasetPtr& data)
     GOSSIP_TRY_ASSIGN(const ClassMatrix seen, classCounts(run.scenario(), *data));
     DemoOutcome outcome{.seconds = summary.final.metrics.timeS,
                         .bytesSent = summary.final.metrics.bytesSent,
+                        .workers = run.scenario().workers.count,
                         .wasSlowed = run.scenario().workers.stepMs > 0.0,
                         .data = data};
     InspectionCounts good;

@@ -45,6 +45,7 @@ struct DemoOutcome {
     std::uint64_t defects = 0;  ///< The number of defective test images.
     double seconds = 0.0;
     std::uint64_t bytesSent = 0;
+    int workers = 0;
     bool wasSlowed = false;              ///< True if the workers were held to a step time.
     std::vector<Example> examples = {};  ///< Chosen by exampleSamples(), which does not know the answers.
     DatasetPtr data = {};
@@ -59,6 +60,7 @@ struct MeasuredRaces {
         std::string protocol;
         std::vector<std::array<double, 2>> curve;  ///< See VariantResult::timesToAccuracy. It is never empty.
         int reached = 0;  ///< The races in which it reached the target. If it missed any, its times are lower bounds.
+        double waitedShare = 0.0;  ///< The share of the time for which its workers waited.
 
         [[nodiscard]] double timeToTargetS() const { return curve.back().front(); }
     };
@@ -71,10 +73,10 @@ struct MeasuredRaces {
     /// The race that is closest to the means, with the tuned settings. It is for raceScenarios() with `allReduce`.
     ScenarioDocument typicalRace;
     int count = 0;
-    Racer gossip;
+    Racer gossip;  ///< The protocol of the other scenes, and of the Lab's first example.
     Rival allReduce;
     Rival localSgd;
-    Racer goSgd;
+    Racer updateGossip;
 };
 
 /// The two networks differ only in the loss, so that they show what it causes.

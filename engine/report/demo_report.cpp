@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <functional>
 
 namespace gossip::report {
@@ -14,17 +15,17 @@ namespace {
 
 TextArgument racerName(const MeasuredRaces::Racer& racer)
 {
-    // Beside "Local SGD" and "GoSGD", a third name with "SGD" would be hard to tell apart.
+    // The audience knows GoSGD as gossip, and would confuse several names with "SGD".
     if (racer.protocol == "allreduce") {
         return translatable(GOSSIP_TEXT("All-reduce"));
     }
-    if (racer.protocol == "update-gossip") {
+    if (racer.protocol == "gosgd") {
         return translatable(GOSSIP_TEXT("Gossip"));
     }
     return protocolLabel(racer.protocol);
 }
 
-/// The verdict on update gossip against one rival, from the worst to the best.
+/// The verdict on gossip against one rival, from the worst to the best.
 enum class GossipVerdict { lost, undecided, won };
 
 GossipVerdict verdictAgainst(const MeasuredRaces::Rival& rival)
@@ -86,9 +87,73 @@ MetricGroup gossipCosts(const DemoOutcome& alone, const DemoOutcome& together)
     const std::string falseAlarmsAlone = formatCompactPercent(alone.falseAlarms);
     const char* const comparison = falseAlarms == falseAlarmsAlone ? GOSSIP_TEXT("False alarms, %1 either way")
                                                                    : GOSSIP_TEXT("False alarms, against %1 alone");
-    return {.items = {{{time, {}}, localizedSeconds(together.seconds, 1.0)},
+    return {.items = {{{GOSSIP_TEXT("Ordinary PCs, one per factory"), {}}, verbatim(std::to_string(together.workers))},
+                      {{time, {}}, localizedSeconds(together.seconds, 1.0)},
                       {{GOSSIP_TEXT("Sent in all, and no images"), {}}, localizedBytes(double(together.bytesSent))},
                       {{comparison, {falseAlarmsAlone}}, verbatim(falseAlarms)}}};
+}
+
+LocalizedText raceNetwork(const MeasuredRaces& races)
+{
+    const NetworkSpec& network = races.typicalRace.scenario().network;
+    return {GOSSIP_TEXT("%1 ms of latency and %2 packet loss"),
+            {formatShortest(network.latencyMs), formatCompactPercent(network.packetLoss)}};
+}
+
+std::string waitedPercent(const MeasuredRaces::Racer& racer)
+{
+    return formatCompactPercent(std::round(100.0 * racer.waitedShare) / 100.0);
+}
+
+LocalizedText meanRaceTime(const MeasuredRaces::Racer& racer, const MeasuredRaces& races)
+{
+    LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(racer.timeToTargetS(), 1)}};
+    if (racer.reached < races.count) {
+        return {GOSSIP_TEXT("at least %1"), {time}};
+    }
+    return time;
+}
+
+void addArgument(Section& section, const char* heading, const LocalizedText& explanation)
+{
+    addParagraph(section.blocks, Paragraph::Kind::listItem, {{heading, {}}, explanation});
+}
+
+Section gossipPros(const DemoRaces& races)
+{
+    Section pros{{GOSSIP_TEXT("Why gossip, and not any joint training"), {}}, {}};
+    addArgument(pros, GOSSIP_TEXT("Nobody waits for a slow link."),
+                {GOSSIP_TEXT("In all-reduce, the usual method, the PCs wait for each other after every step. With %1, "
+                             "that took %2 of their time."),
+                 {raceNetwork(races.withLoss), waitedPercent(races.withLoss.allReduce)}});
+    addArgument(pros, GOSSIP_TEXT("Nobody waits for a cut link."),
+                {GOSSIP_TEXT("All-reduce stands still until the link is back, or needs a timeout. Our study on real "
+                             "PCs does wait, so that every factory counts equally."),
+                 {}});
+    return pros;
+}
+
+Section gossipCons(const DemoRaces& races)
+{
+    Section cons{{GOSSIP_TEXT("When gossip does not help"), {}}, {}};
+    addArgument(cons, GOSSIP_TEXT("You may collect the images in one place."),
+                {GOSSIP_TEXT("Training there is simpler, and at least as accurate."), {}});
+    addArgument(cons, GOSSIP_TEXT("You do not trust your partners."),
+                {GOSSIP_TEXT("A model can reveal something about the images from which it has learned."), {}});
+    // The first network is the one that suits gossip, so a rival that keeps up even there says the most.
+    for (const MeasuredRaces* each : {&races.withLoss, &races.withoutLoss}) {
+        const MeasuredRaces::Rival& fastest =
+            std::ranges::min(each->allReduce, each->localSgd, {}, &MeasuredRaces::Rival::timeToTargetS);
+        if (verdictAgainst(fastest) != GossipVerdict::won) {
+            addArgument(
+                cons, GOSSIP_TEXT("You want the shortest training time."),
+                {GOSSIP_TEXT("A method that waits can be as fast or faster. With %1, %2 needed %3, and gossip %4."),
+                 {raceNetwork(*each), racerName(fastest), meanRaceTime(fastest, *each),
+                  meanRaceTime(each->gossip, *each)}});
+            break;
+        }
+    }
+    return cons;
 }
 
 }  // namespace
@@ -98,32 +163,33 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
     // The weaker rival is the one against which gossip did better. After equal verdicts, it is all-reduce.
     const auto [weaker, stronger] =
         std::ranges::minmax(races.allReduce, races.localSgd, std::greater(), verdictAgainst);
-    const std::string loss = formatCompactPercent(races.typicalRace.scenario().network.packetLoss);
-    if (verdictAgainst(stronger) == GossipVerdict::lost) {
-        return {GOSSIP_TEXT("At %1 packet loss, gossip loses to %2."), {loss, racerName(stronger)}};
-    }
-    const std::vector<TextArgument> arguments{loss, racerName(weaker), racerName(stronger)};
+    const std::vector<TextArgument> arguments{raceNetwork(races), racerName(weaker), racerName(stronger)};
     if (verdictAgainst(stronger) == GossipVerdict::won) {
-        return {GOSSIP_TEXT("At %1 packet loss, gossip beats %2 and %3."), arguments};
+        return {GOSSIP_TEXT("With %1, gossip beats %2 and %3."), arguments};
+    }
+    if (verdictAgainst(weaker) == GossipVerdict::lost) {
+        return {GOSSIP_TEXT("With %1, gossip loses to %2 and %3."), arguments};
+    }
+    if (verdictAgainst(stronger) == GossipVerdict::lost) {
+        return {verdictAgainst(weaker) == GossipVerdict::won
+                    ? GOSSIP_TEXT("With %1, gossip beats %2 but loses to %3.")
+                    : GOSSIP_TEXT("With %1, gossip ties with %2 and loses to %3."),
+                arguments};
     }
     if (verdictAgainst(weaker) == GossipVerdict::won) {
-        return {GOSSIP_TEXT("At %1 packet loss, gossip beats %2 but not %3."), arguments};
+        return {GOSSIP_TEXT("With %1, gossip beats %2 but not %3."), arguments};
     }
-    return {GOSSIP_TEXT("At %1 packet loss, gossip does not beat %2 or %3."), arguments};
+    return {GOSSIP_TEXT("With %1, gossip does not beat %2 or %3."), arguments};
 }
 
-// These fixed sentences describe the demo's races, which were measured beforehand. Unlike the headline, they do not
-// follow the results, so check them whenever the races are measured again.
 LocalizedText raceCause(const MeasuredRaces& races)
 {
-    if (races.typicalRace.scenario().network.packetLoss > 0.0) {
-        return {GOSSIP_TEXT("All-reduce waits for the others at every step, so lost packets slow it more than Local "
-                            "SGD, which waits only now and then."),
-                {}};
-    }
-    return {GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over "
-                        "gossip may be chance."),
-            {}};
+    const auto steps = [&races](const MeasuredRaces::Racer& racer) {
+        const double trainingMs = 1000.0 * racer.timeToTargetS() * (1.0 - racer.waitedShare);
+        return formatFixed(trainingMs / races.typicalRace.scenario().workers.stepMs, 0);
+    };
+    return {GOSSIP_TEXT("Gossip never waits, and needs about %1 steps. All-reduce needs %2, and waits %3 of the time."),
+            {steps(races.gossip), steps(races.allReduce), waitedPercent(races.allReduce)}};
 }
 
 LocalizedText raceWinCounts(const MeasuredRaces& races)
@@ -138,10 +204,9 @@ LocalizedText raceWinCounts(const MeasuredRaces& races)
 
 LocalizedText raceConditions(const MeasuredRaces& races)
 {
-    const NetworkSpec& network = races.typicalRace.scenario().network;
-    return {GOSSIP_TEXT("Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. GoSGD is an older "
-                        "kind of gossip, which sends to one peer at a time."),
-            {formatShortest(network.latencyMs), formatCompactPercent(network.packetLoss)}};
+    return {GOSSIP_TEXT("Simulated, with each protocol tuned. Gossip is %1, as in the other scenes. Update gossip is a "
+                        "variant that sends its largest changes to all."),
+            {protocolLabel(races.gossip.protocol)}};
 }
 
 LineFigure measuredRacesFigure(const MeasuredRaces& races)
@@ -154,25 +219,23 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
                       .lines = {},
                       .targetLine = TargetLine{targetAccuracyLabel(target), 100.0 * target}};
     // All curves end at the target, so only their order can put the name of the fastest on top.
-    std::vector<MeasuredRaces::Racer> racers{races.gossip, races.allReduce, races.localSgd, races.goSgd};
+    std::vector<MeasuredRaces::Racer> racers{races.gossip, races.allReduce, races.localSgd, races.updateGossip};
     std::ranges::stable_sort(racers, {}, &MeasuredRaces::Racer::timeToTargetS);
     figure.x.maximum = 1.05 * racers.back().timeToTargetS();
     for (const MeasuredRaces::Racer& racer : racers) {
-        // GoSGD belongs to the same family as update gossip, and would otherwise have the same color.
+        // Update gossip belongs to the same family as GoSGD, and would otherwise have the same color.
         const ColorRole color =
-            racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
+            racer.protocol == races.updateGossip.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
         const double arrivalS = racer.timeToTargetS();
-        LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
-        if (racer.reached < races.count) {
-            time = {GOSSIP_TEXT("at least %1"), {time}};
-        }
         const Line arrivalMark{.name = {},
                                .colorRole = color,
                                .points = {{arrivalS, 0.0}, {arrivalS, 100.0 * target}},
                                .dashes = {2, 2},
                                .width = 0.8};
-        Line curve{
-            .name = {GOSSIP_TEXT("%1: %2"), {racerName(racer), time}}, .colorRole = color, .points = {}, .width = 1.8};
+        Line curve{.name = {GOSSIP_TEXT("%1: %2"), {racerName(racer), meanRaceTime(racer, races)}},
+                   .colorRole = color,
+                   .points = {},
+                   .width = 1.8};
         for (const auto& [timeS, accuracy] : racer.curve) {
             curve.points.push_back({timeS, 100.0 * accuracy});
         }
@@ -180,6 +243,13 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
         figure.lines.push_back(curve);
     }
     return figure;
+}
+
+LocalizedText howGossipWorks()
+{
+    return {GOSSIP_TEXT("Each factory now and then sends its model to another (GoSGD), and uses a running average of "
+                        "the models that it has seen."),
+            {}};
 }
 
 DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together)
@@ -199,23 +269,9 @@ DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together)
         .costs = gossipCosts(alone, together)};
 }
 
-Section gossipLimits(const DemoRaces& races)
+std::array<Section, 2> gossipProsAndCons(const DemoRaces& races)
 {
-    Section limits{{GOSSIP_TEXT("When gossip does not help"), {}}, {}};
-    const auto add = [&limits](const char* heading, const LocalizedText& text) {
-        addParagraph(limits.blocks, Paragraph::Kind::listItem, {{heading, {}}, text});
-    };
-    add(GOSSIP_TEXT("You may collect the images in one place."),
-        {GOSSIP_TEXT("Training there is simpler, and at least as accurate."), {}});
-    add(GOSSIP_TEXT("You do not trust your partners."),
-        {GOSSIP_TEXT("A model can reveal something about the images from which it has learned."), {}});
-    if (verdictAgainst(races.withoutLoss.allReduce) != GossipVerdict::won) {
-        add(GOSSIP_TEXT("You want speed, and have equal PCs on a good network."),
-            {GOSSIP_TEXT(
-                 "In %1 such races, gossip was no faster than the usual method, in which the PCs wait for each other."),
-             {std::to_string(races.withoutLoss.count)}});
-    }
-    return limits;
+    return {gossipPros(races), gossipCons(races)};
 }
 
 Document demoHandout(const DemoEnding& ending, const DemoRaces& races)
@@ -228,12 +284,10 @@ Document demoHandout(const DemoEnding& ending, const DemoRaces& races)
                       .date = formatLocalDate(std::chrono::system_clock::now()),
                       .scenario = scenario};
     addParagraph(document.blocks, Paragraph::Kind::heading, {{GOSSIP_TEXT("How it works"), {}}});
-    addParagraph(document.blocks, Paragraph::Kind::plain,
-                 {{GOSSIP_TEXT("Each factory trains on its own images, and tells the others what its model has just "
-                               "learned. This variant is called update gossip."),
-                   {}},
-                  {GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU."), {}}});
-    addSection(document.blocks, gossipLimits(races));
+    addParagraph(document.blocks, Paragraph::Kind::plain, {howGossipWorks()});
+    for (const Section& section : gossipProsAndCons(races)) {
+        addSection(document.blocks, section);
+    }
     return document;
 }
 

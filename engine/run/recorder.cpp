@@ -100,6 +100,7 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_examples(examplesOfRun(setup)),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
       m_testsOnlyAtEnd(m_usesValidation && options.testsOnlyAtEnd),
+      m_testsLatestModels(options.testsLatestModels && m_scenario.usesRunningAverage() && !isDistributed()),
       m_maxScoredWorkers(maxScoredWorkersDuringRun(m_scenario)),
       m_mapSide(options.drawsDecisionMaps ? decisionMapSide(setup) : 0)
 {}
@@ -272,7 +273,7 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
         pending.record.metrics.valueMean = remote->valueMean;
     }
     const bool hasAllModels = snapshot.isComplete && !snapshot.living.empty();
-    if (hasAllModels) {
+    if (hasAllModels && snapshot.hasLatestModels) {
         measureConsensus(snapshot.living, snapshot.parameters, pending.record);
     } else if (remote) {
         estimateFromSketches(*remote, pending.record);
@@ -286,6 +287,9 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
         planWorkers(snapshot, pending);
         planWatchedWorkers(snapshot, pending);
+        if (m_testsLatestModels) {
+            planLatestModels(snapshot, pending);
+        }
         if (hasAllModels && !onlyValidates(pending)) {
             listIslands(snapshot, m_scenario, pending.record);
             planOutputModel(snapshot, pending);
@@ -390,6 +394,25 @@ void Recorder::planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& 
     }
 }
 
+void Recorder::planLatestModels(const GroupSnapshot& snapshot, PendingRecord& pending) const
+{
+    const int samples = pending.scope == Scope::whole ? 0 : m_scenario.evaluation.samples;
+    const FlatArray* previous = nullptr;
+    std::size_t index = 0;
+    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
+        const int worker = snapshot.living[i];
+        if (!pending.sample.contains(worker)) {
+            continue;
+        }
+        const FlatArray& model = snapshot.latestModels()[i];
+        if (previous == nullptr || model != *previous) {
+            index = pending.job->add(model, {.samples = samples});
+        }
+        pending.latest.push_back({.worker = worker, .test = index});
+        previous = &model;
+    }
+}
+
 void Recorder::launch(const std::shared_ptr<EvaluationJob>& job, double intervalS)
 {
     for (int thread = 0; thread < m_scheduler.threads(); ++thread) {
@@ -445,13 +468,15 @@ std::vector<ScoredModel> Recorder::enterWorkerScores(PendingRecord& pending) con
     return models;
 }
 
-/// See MetricsRow::validationScore.
-std::optional<double> Recorder::meanValidationScore(const PendingRecord& pending) const
+/// Returns the mean `evaluation.metric` of the workers' \p models on the test or validation set, whichever \p split is.
+std::optional<double> Recorder::meanScore(const PendingRecord& pending, const std::vector<PlannedModel>& models,
+                                          std::optional<std::size_t> PlannedModel::*split) const
 {
     MeanAndLowest scores;
-    for (const PlannedModel& planned : pending.workers) {
-        if (planned.validation && pending.record.workers[std::size_t(planned.worker)].isScored) {
-            const double score = scoreOf(pending.job->result(*planned.validation), m_scenario.evaluation.metric);
+    for (const PlannedModel& planned : models) {
+        const std::optional<std::size_t> index = planned.*split;
+        if (index && pending.record.workers[std::size_t(planned.worker)].isScored) {
+            const double score = scoreOf(pending.job->result(*index), m_scenario.evaluation.metric);
             scores.add(score, pending.sample.at(planned.worker));
         }
     }
@@ -481,7 +506,8 @@ void Recorder::complete(PendingRecord& pending)
     const EvaluationJob& job = *pending.job;
     m_evaluationCpuSeconds += job.cpuSeconds();
     Record& record = pending.record;
-    record.metrics.validationScore = meanValidationScore(pending);
+    record.metrics.validationScore = meanScore(pending, pending.workers, &PlannedModel::validation);
+    record.metrics.latestScore = meanScore(pending, pending.latest, &PlannedModel::test);
     FinalModels models;
     if (!onlyValidates(pending)) {
         models.local = enterWorkerScores(pending);

@@ -110,6 +110,7 @@ private:
         WorkerSample sample;
         std::vector<PlannedModel> workers;  ///< The models of `sample`.
         std::vector<PlannedModel> watched;  ///< Further workers, whose scores enter only their own rows.
+        std::vector<PlannedModel> latest;   ///< The latest models of `sample`; see MetricsRow::latestScore.
         std::optional<PlannedModel> output;
         std::vector<PlannedModel> beforeLoss;      ///< Only in the final record; see LastCompleteModel::candidates().
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
@@ -133,10 +134,12 @@ private:
     void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
+    void planLatestModels(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     void enterIntoRow(const PlannedModel& planned, PendingRecord& pending) const;
     [[nodiscard]] std::vector<ScoredModel> enterWorkerScores(PendingRecord& pending) const;
-    [[nodiscard]] std::optional<double> meanValidationScore(const PendingRecord& pending) const;
+    [[nodiscard]] std::optional<double> meanScore(const PendingRecord& pending, const std::vector<PlannedModel>& models,
+                                                  std::optional<std::size_t> PlannedModel::*split) const;
     void complete(PendingRecord& pending);
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
     void keepIfBest(const EvaluationJob& job, std::size_t model);
@@ -165,6 +168,7 @@ private:
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
     const bool m_testsOnlyAtEnd;           ///< See RunOptions.
+    const bool m_testsLatestModels;        ///< See RunOptions.
     const std::size_t m_maxScoredWorkers;  ///< The limit for sampleWorkers() during the run.
     const int m_mapSide;                   ///< DecisionMap::side, or 0 if the run draws no maps.
     double m_lastValidationScore = 0.0;    ///< The latest validation score of the output model.

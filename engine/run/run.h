@@ -49,6 +49,9 @@ struct RunOptions {
     std::vector<int> tracedWorkers = {};
     /// Whether the records of a run on the playground's points carry decision maps. No result depends on this.
     bool drawsDecisionMaps = false;
+    /// Whether a run on one PC with `training.running_average` also measures MetricsRow::latestScore. That doubles the
+    /// cost of an evaluation, and no other result depends on it.
+    bool testsLatestModels = false;
     /// The document from which the scenario was made. The folder's scenario.json keeps what only the document holds.
     std::optional<ScenarioDocument> document = {};
 };

@@ -137,7 +137,7 @@ Result<FlatArray> RunModels::outputParameters() const
     const std::vector<int> workers = m_group.workersOfOutputModel();
     FlatArray model;
     if (!isAlone && m_group.server()) {
-        m_group.copyParameters(*m_group.server(), model);
+        m_group.copyScoredModel(*m_group.server(), model);
     } else if (!workers.empty()) {
         model = isAlone ? averageOf({workers.front()}) : averageOf(workers);
     }

@@ -31,6 +31,10 @@
         <source>sent: %1</source>
         <translation>送信：%1通</translation>
     </message>
+    <message>
+        <source>latest models</source>
+        <translation>最新のモデル</translation>
+    </message>
 </context>
 <context>
     <name>CropDialog</name>
@@ -429,8 +433,8 @@
         <translation>このPCのCPU性能が上限です。台数を減らすか、「ペース」を「シミュレーション」にしてください。</translation>
     </message>
     <message>
-        <source>Export model saves a model that gets %1.</source>
-        <translation>エクスポートされるモデルの評価値は%1です。</translation>
+        <source>Yes, each learned from the others: %1, while %2.</source>
+        <translation>はい、互いに学べました。%1。%2。</translation>
     </message>
 </context>
 <context>
@@ -4472,10 +4476,6 @@
         <translation>%1：%2から%3までの数値を、カンマで区切って入力してください。</translation>
     </message>
     <message>
-        <source>Select the protocols to compare.</source>
-        <translation>比較する方式を選んでください。</translation>
-    </message>
-    <message>
         <source>%1: only accuracies can be predicted as a number; add limits between the answers, such as [0.1, 0.5]</source>
         <translation>%1：数値で予想できるのは正解率だけです。[0.1, 0.5]のように、選択肢の境界をlimitsに指定してください</translation>
     </message>
@@ -7352,10 +7352,6 @@
         <translation>拠点がない場合、導入評価はモデルを1つだけ学習し、通信は行いません。</translation>
     </message>
     <message>
-        <source>The averaged model reaches %1 before the workers’ own models: %2.</source>
-        <translation>共同モデルは、各ワーカーのモデルより早く%1に到達します（%2）。</translation>
-    </message>
-    <message>
         <source>In the run’s folder, the command below repeats the run, and goes on after %1 s, where it was stopped. The scenario is embedded in this file.</source>
         <translation>結果フォルダーで下のコマンドを実行すると、この実行を再現し、止めた時点（%1秒）の先も続けます。シナリオはこのファイルに埋め込まれています。</translation>
     </message>
@@ -7684,10 +7680,6 @@
         <translation>network.model_mb：導入評価の結果は、実際に学習したモデルについてのものです。0にするか、比較を使ってください。</translation>
     </message>
     <message>
-        <source>All-reduce waits for the others at every step, so lost packets slow it more than Local SGD, which waits only now and then.</source>
-        <translation>毎回全員を待つAll-reduceは、パケットが失われると、ときどき待つだけのLocal SGDより大きく遅れます。</translation>
-    </message>
-    <message>
         <source>↙ faster, with less traffic</source>
         <translation>↙ 速く、通信量が少ない</translation>
     </message>
@@ -7868,32 +7860,8 @@
         <translation>総通信量（画像は送りません）</translation>
     </message>
     <message>
-        <source>At %1 packet loss, gossip loses to %2.</source>
-        <translation>パケット損失%1では、ゴシップ方式は%2に負けます。</translation>
-    </message>
-    <message>
-        <source>At %1 packet loss, gossip beats %2 and %3.</source>
-        <translation>パケット損失%1では、ゴシップ方式が%2と%3に勝ちます。</translation>
-    </message>
-    <message>
-        <source>At %1 packet loss, gossip beats %2 but not %3.</source>
-        <translation>パケット損失%1では、ゴシップ方式は%2に勝ち、%3と互角です。</translation>
-    </message>
-    <message>
-        <source>At %1 packet loss, gossip does not beat %2 or %3.</source>
-        <translation>パケット損失%1では、ゴシップ方式は%2や%3と互角です。</translation>
-    </message>
-    <message>
-        <source>All-reduce still waits at every step, but needs fewer steps. Its small lead over gossip may be chance.</source>
-        <translation>All-reduceは毎ステップ待ちますが、少ないステップで学習できます。わずかな差は偶然かもしれません。</translation>
-    </message>
-    <message>
         <source>Gossip %1, and %2.</source>
         <translation>ゴシップ方式：%1、%2</translation>
-    </message>
-    <message>
-        <source>Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. GoSGD is an older kind of gossip, which sends to one peer at a time.</source>
-        <translation>遅延%1 ms、パケット損失%2のシミュレーションで、各方式は調整済みです。GoSGDは、一度に1つの相手へ送る従来のゴシップ方式です。</translation>
     </message>
     <message>
         <source>Each factory alone</source>
@@ -7924,16 +7892,8 @@
         <translation>相手を信頼できない場合。</translation>
     </message>
     <message>
-        <source>You want speed, and have equal PCs on a good network.</source>
-        <translation>PCの性能がそろい回線も良好で、速さが目的の場合。</translation>
-    </message>
-    <message>
         <source>How it works</source>
         <translation>仕組み</translation>
-    </message>
-    <message>
-        <source>Each factory trains on its own images, and tells the others what its model has just learned. This variant is called update gossip.</source>
-        <translation>各工場は自工場の画像で学習し、モデルが学んだ内容だけをほかの工場に伝えます。ここでは「更新ゴシップ」という種類を使います。</translation>
     </message>
     <message>
         <source>The study goes on without %1 and its data.</source>
@@ -7944,14 +7904,6 @@
 (as %2)</source>
         <translation>%1：検出
 （%2と判定）</translation>
-    </message>
-    <message>
-        <source>In %1 such races, gossip was no faster than the usual method, in which the PCs wait for each other.</source>
-        <translation>この条件で事前に%1回比較したところ、PCが互いを待つ一般的な方式より速くはなりませんでした。</translation>
-    </message>
-    <message>
-        <source>One ordinary PC per factory is enough, without a GPU.</source>
-        <translation>各工場に普通のPCが1台あれば十分で、GPUは不要です。</translation>
     </message>
     <message>
         <source>%1 %</source>
@@ -8076,6 +8028,90 @@
     <message>
         <source>Run %1 is left out, because %2 has no %3.</source>
         <translation>%2に%3がないため、実行%1は除外しました。</translation>
+    </message>
+    <message>
+        <source>running average</source>
+        <translation>移動平均</translation>
+    </message>
+    <message>
+        <source>Ordinary PCs, one per factory</source>
+        <translation>普通のPC（各工場に1台）</translation>
+    </message>
+    <message>
+        <source>%1 ms of latency and %2 packet loss</source>
+        <translation>遅延%1 ms、パケット損失%2</translation>
+    </message>
+    <message>
+        <source>Why gossip, and not any joint training</source>
+        <translation>共同学習の中でゴシップを選ぶ理由</translation>
+    </message>
+    <message>
+        <source>Nobody waits for a slow link.</source>
+        <translation>遅い回線を待ちません。</translation>
+    </message>
+    <message>
+        <source>In all-reduce, the usual method, the PCs wait for each other after every step. With %1, that took %2 of their time.</source>
+        <translation>一般的なAll-reduceでは、PCが毎ステップ互いを待ちます。%1では、時間の%2が待ち時間でした。</translation>
+    </message>
+    <message>
+        <source>Nobody waits for a cut link.</source>
+        <translation>切れた回線も待ちません。</translation>
+    </message>
+    <message>
+        <source>All-reduce stands still until the link is back, or needs a timeout. Our study on real PCs does wait, so that every factory counts equally.</source>
+        <translation>All-reduceは回線が戻るまで止まるか、タイムアウトが必要です。ただし実際のPCでの導入評価は、各工場を平等に扱うために待ちます。</translation>
+    </message>
+    <message>
+        <source>You want the shortest training time.</source>
+        <translation>学習時間の短さが目的の場合。</translation>
+    </message>
+    <message>
+        <source>A method that waits can be as fast or faster. With %1, %2 needed %3, and gossip %4.</source>
+        <translation>待つ方式でも、同等以上に速いことがあります。%1では、%2は%3、ゴシップ方式は%4でした。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip beats %2 and %3.</source>
+        <translation>%1では、ゴシップ方式が%2と%3に勝ちます。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip loses to %2 and %3.</source>
+        <translation>%1では、ゴシップ方式は%2と%3に負けます。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip beats %2 but loses to %3.</source>
+        <translation>%1では、ゴシップ方式は%2に勝ち、%3に負けます。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip ties with %2 and loses to %3.</source>
+        <translation>%1では、ゴシップ方式は%2と互角で、%3に負けます。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip beats %2 but not %3.</source>
+        <translation>%1では、ゴシップ方式は%2に勝ち、%3と互角です。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip does not beat %2 or %3.</source>
+        <translation>%1では、ゴシップ方式は%2や%3と互角です。</translation>
+    </message>
+    <message>
+        <source>Gossip never waits, and needs about %1 steps. All-reduce needs %2, and waits %3 of the time.</source>
+        <translation>ゴシップ方式は待たずに約%1ステップで到達します。All-reduceは%2ステップですが、時間の%3を待ちます。</translation>
+    </message>
+    <message>
+        <source>Simulated, with each protocol tuned. Gossip is %1, as in the other scenes. Update gossip is a variant that sends its largest changes to all.</source>
+        <translation>シミュレーションで、各方式は調整済みです。ゴシップ方式は、ほかの場面と同じ%1です。更新ゴシップは、大きな変化だけを全員に送る派生方式です。</translation>
+    </message>
+    <message>
+        <source>Each factory now and then sends its model to another (GoSGD), and uses a running average of the models that it has seen.</source>
+        <translation>各工場はときどきモデルをほかの工場に送り（GoSGD）、自分と受け取ったモデルの移動平均を使います。</translation>
+    </message>
+    <message>
+        <source>Running average</source>
+        <translation>移動平均</translation>
+    </message>
+    <message>
+        <source>Each worker is tested and exported as the average of the recent models that it has seen, which changes neither training nor traffic.</source>
+        <translation>各PCのモデルとして、自分と受け取った最近のモデルの平均を評価・エクスポートします。学習と通信量は変わりません。</translation>
     </message>
 </context>
 <context>
@@ -8334,6 +8370,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1 against %2</source>
         <translation>%1と%2の比較</translation>
+    </message>
+    <message>
+        <source>The Lab&apos;s protocol is always compared.</source>
+        <translation>ラボの方式は常に比較に含まれます。</translation>
     </message>
 </context>
 <context>
@@ -8771,10 +8811,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>単独では、自工場の画像からしか学べません。</translation>
     </message>
     <message>
-        <source>Each tells the others what its model has just learned. This variant is called update gossip.</source>
-        <translation>モデルが学んだ内容だけを、ほかの工場に伝えます。ここでは「更新ゴシップ」という種類を使います。</translation>
-    </message>
-    <message>
         <source>With gossip, they take %1 of the defects for good parts.</source>
         <translation>ゴシップ方式では、不良の見逃しは%1です。</translation>
     </message>
@@ -8802,6 +8838,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>What happens when a link or a PC fails?</source>
         <translation>回線やPCに障害が起きると、どうなるでしょうか。</translation>
     </message>
+    <message>
+        <source>Why gossip</source>
+        <translation>選ぶ理由</translation>
+    </message>
+    <message>
+        <source>With gossip nobody waits, but it is not always the best choice.</source>
+        <translation>ゴシップ方式は待ちません。ただし、常に最善とは限りません。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::DemoResultView</name>
@@ -8820,10 +8864,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Race it against other methods</source>
         <translation>ほかの方式と比較する</translation>
-    </message>
-    <message>
-        <source>Back to the result</source>
-        <translation>結果に戻る</translation>
     </message>
 </context>
 <context>
@@ -9610,6 +9650,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>mean</source>
         <translation>平均</translation>
     </message>
+    <message>
+        <source>Latest models</source>
+        <translation>最新のモデル</translation>
+    </message>
+    <message>
+        <source>Each worker uses a running average of the models that it has seen. This also draws the latest models, which go on training.</source>
+        <translation>各PCは、自分と受け取ったモデルの移動平均を使います。オンにすると、学習を続けている最新のモデルも表示します。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::LabControls</name>
@@ -10095,6 +10143,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1 was not tested during this run.</source>
         <translation>%1は、この実行の途中では評価していません。</translation>
+    </message>
+    <message>
+        <source>Each worker uses a running average of the models it has seen.</source>
+        <translation>各PCは、見てきたモデルの移動平均を使います。</translation>
     </message>
 </context>
 <context>

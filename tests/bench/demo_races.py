@@ -17,7 +17,9 @@ from tuned import SEEDS, best_points, compare, values_of
 RACES = Path(__file__).resolve().parents[2] / "resources/demo/races.json"
 NETWORKS = {"with_loss": ["network.latency_ms=150", "network.packet_loss=0.007", "stop.seconds=30"],
             "without_loss": ["network.latency_ms=150", "network.packet_loss=0", "stop.seconds=30"]}
-GOSSIP = "update-gossip"
+SCENARIO = RACES.parents[1] / "scenarios/three-factories.json"
+GOSSIP = json.loads(SCENARIO.read_text())["protocol"]["id"]
+VARIANT = "update-gossip"
 RIVALS = ["allreduce", "local-sgd"]
 # The rivals always have a timeout, so that they survive a cut.
 TIMEOUTS = [f"protocol_overrides.{rival}.timeout_s=4" for rival in RIVALS]
@@ -33,13 +35,13 @@ def race(cli, settings, protocols, folder):
 
 def tuned_settings(cli, network, folder):
     """Returns the fastest values of all protocols as overrides."""
-    rows = best_points(cli, comparison(network, [GOSSIP, *RIVALS, "gosgd"]), folder)
-    return [f"protocol_overrides.{row['protocol']}.{key.split('.')[1]}={value}"
+    rows = best_points(cli, comparison(network, [GOSSIP, *RIVALS, VARIANT]), folder)
+    return [f"protocol_overrides.{row['protocol']}.{key.split('.')[1]}={json.dumps(value)}"
             for row in rows for key, value in values_of(row).items() if key != "protocol.id"]
 
 
 def measure(cli, settings, folder):
-    """Each rival meets update gossip in a comparison of its own, because a verdict speaks only of the leader."""
+    """Each rival meets gossip in a comparison of its own, because a verdict speaks only of the leader."""
     variants, times, against = {}, {}, {}
     for rival in RIVALS:
         result = race(cli, settings, [GOSSIP, rival], folder / rival)
@@ -49,13 +51,13 @@ def measure(cli, settings, folder):
         against[rival] = {"winner": next((row["protocol"] for row in result["variants"] if row["variant"] == result["best"]), ""),
                           "won": sum(times[GOSSIP, seed] < times[rival, seed] for seed in SEEDS),
                           "lost": sum(times[GOSSIP, seed] > times[rival, seed] for seed in SEEDS)}
-    variants["gosgd"] = race(cli, settings, ["gosgd"], folder / "gosgd")["variants"][0]
+    variants[VARIANT] = race(cli, settings, [VARIANT], folder / VARIANT)["variants"][0]
 
     def distance_from_means(seed):
         return sum(abs(times[each, seed] - variants[each]["time_to_target_s"]) for each in (GOSSIP, "allreduce"))
 
     return {"set": settings, "races": len(SEEDS), "typical_seed": min(SEEDS, key=distance_from_means), "against": against,
-            "protocols": {name: {"reached": row["reached"],
+            "protocols": {name: {"reached": row["reached"], "waited_share": round(row["waited_share"], 3),
                                  "margin_s": round(row["time_to_target_s_high"] - row["time_to_target_s"], 3),
                                  "times_to_accuracy": [[round(value, 3) for value in pair] for pair in row["times_to_accuracy"]]}
                           for name, row in variants.items()}}

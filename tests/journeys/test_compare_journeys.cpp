@@ -61,7 +61,7 @@ void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()
     type("Workers", "3");
     type("Step time", "50");
     click("Apply");
-    QVERIFY(shows("3 workers, 30 ms, 1 % packet loss, 20\u00A0Mbit/s"));
+    QVERIFY(shows("3 workers, 30 ms, 1 % packet loss, 20 Mbit/s"));
 
     QVERIFY(askWhatToUse());
     const ComparisonPlan& plan = compare().result()->plan;

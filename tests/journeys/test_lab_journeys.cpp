@@ -237,9 +237,7 @@ void TestLabJourneys::theSliderSetsBothSidesOfARace()
     user::choose(window(), "Race against", "Your rule");
     click(window(), "Start");
     waitForStart();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        user::visibleText(window()).replace(QChar::Nbsp, u' ').contains("20 % for GoSGD; 90 % for Your rule"),
-        kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(window()).contains("20 % for GoSGD; 90 % for Your rule"), kPatienceMs);
     click(window(), "Stop");
     waitForEnd();
 

@@ -126,8 +126,12 @@ QWidget* CompareControls::makeQuestions()
 
 QWidget* CompareControls::makeProtocols()
 {
-    QWidget* list = makeFormGroup(QBoxLayout::TopToBottom, {});
-    m_checkBoxes = static_cast<QBoxLayout*>(list->layout());
+    m_labProtocol = new QCheckBox;
+    m_labProtocol->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_labProtocol->setToolTip(tr("The Lab's protocol is always compared."));
+    m_labProtocol->setChecked(true);
+    m_labProtocol->setEnabled(false);
+    m_list = makeFormGroup(QBoxLayout::TopToBottom, {m_labProtocol});
     for (std::size_t i = 0; i < m_form.protocols.size(); ++i) {
         addCheckBox(i);
     }
@@ -136,7 +140,7 @@ QWidget* CompareControls::makeProtocols()
     auto* menu = new QMenu(add);
     add->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillAdditions(*menu); });
-    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Protocols")), list, add});
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Protocols")), m_list, add});
 }
 
 void CompareControls::addCheckBox(std::size_t index)
@@ -150,8 +154,8 @@ void CompareControls::addCheckBox(std::size_t index)
         m_form.protocols[index].isChecked = isChecked;
         refresh();
     });
-    m_checkBoxes->addWidget(box);
-    box->show();
+    m_list->layout()->addWidget(box);
+    m_checkBoxes.push_back(box);
 }
 
 /// Offers what the list lacks: the common protocols, and in submenus the other protocols and the rules.
@@ -283,6 +287,10 @@ void CompareControls::refresh()
     m_race->setText(tr("%1 against %2").arg(protocolText(scenario.protocol.id), protocolText(m_form.rival)));
     m_race->setVisible(m_form.question == Question::luck);
     m_protocols->setVisible(m_form.question != Question::luck);
+    m_labProtocol->setText(protocolText(scenario.protocol.id));
+    for (std::size_t i = 0; i < m_checkBoxes.size(); ++i) {
+        m_checkBoxes[i]->setVisible(!m_form.protocols[i].isUsedBy(scenario));
+    }
 
     const bool variesSetting = m_form.question == Question::whatIf;
     m_setting->setVisible(variesSetting);

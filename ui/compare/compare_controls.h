@@ -7,12 +7,12 @@
 
 #include <map>
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
 class QMenu;
 class QRadioButton;
-class QBoxLayout;
 
 namespace gossip::ui {
 
@@ -56,7 +56,9 @@ private:
     QLabel* m_race;
     std::map<CompareForm::Question, QRadioButton*> m_questions;
     QWidget* m_protocols = nullptr;
-    QBoxLayout* m_checkBoxes = nullptr;  ///< Has one for each of CompareForm::protocols.
+    QWidget* m_list = nullptr;
+    QCheckBox* m_labProtocol = nullptr;
+    std::vector<QCheckBox*> m_checkBoxes;  ///< One for each of CompareForm::protocols.
     QWidget* m_setting = nullptr;
     QComboBox* m_keys = nullptr;
     std::vector<VariedSetting> m_offered;  ///< The items of m_keys.

@@ -60,7 +60,7 @@ Result<VariedKey> readVariedSetting(const VariedSetting& setting)
     return varied;
 }
 
-Result<void> addComparedProtocols(const CompareForm& form, ComparisonRequest& request)
+void addComparedProtocols(const CompareForm& form, ComparisonRequest& request)
 {
     std::vector<RuleVersion> rules;
     for (const ListedProtocol& protocol : form.comparedProtocols(request.scenario.scenario())) {
@@ -72,10 +72,6 @@ Result<void> addComparedProtocols(const CompareForm& form, ComparisonRequest& re
             request.rules.push_back({rule.name().toStdString(), rule.text});
         }
     }
-    if (request.protocols.empty() && request.rules.empty()) {
-        return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
-    }
-    return {};
 }
 
 Result<std::string> modelStepSetting(const QString& typed)
@@ -132,9 +128,13 @@ std::vector<ListedProtocol> CompareForm::comparedProtocols(const Scenario& scena
     if (question == Question::luck) {
         return {{scenario.protocol.id}, {rival}};
     }
-    std::vector<ListedProtocol> checked = protocols;
-    std::erase_if(checked, [](const ListedProtocol& protocol) { return !protocol.isChecked; });
-    return checked;
+    std::vector<ListedProtocol> compared = {{scenario.protocol.id}};
+    for (const ListedProtocol& protocol : protocols) {
+        if (protocol.isChecked && !protocol.isUsedBy(scenario)) {
+            compared.push_back(protocol);
+        }
+    }
+    return compared;
 }
 
 bool CompareForm::usesLabRule(const Scenario& scenario) const
@@ -170,7 +170,7 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     for (int i = 0; i < form.seeds; ++i) {
         request.seeds.push_back(lab.seed + std::uint64_t(i));
     }
-    GOSSIP_TRY(addComparedProtocols(form, request));
+    addComparedProtocols(form, request);
     if (form.question == Question::whatIf) {
         GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form.setting));
         request.vary.push_back(varied);

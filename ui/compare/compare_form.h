@@ -26,6 +26,8 @@ struct ListedProtocol {
     std::string id;
     std::optional<RuleVersion> rule = {};  ///< Without it, kRuleId stands for the Lab's rule.
     bool isChecked = true;
+
+    [[nodiscard]] bool isUsedBy(const Scenario& scenario) const { return id == scenario.protocol.id && !rule; }
 };
 
 /// What the user has entered on the Compare page.
@@ -46,7 +48,7 @@ struct CompareForm {
     std::string rival;    ///< The protocol that the scenario's own races against.
     RuleVersion labRule;  ///< What the protocol kRuleId stands for.
 
-    /// Returns the protocols that the question compares in \p scenario.
+    /// Returns the protocols that the question compares in \p scenario. The scenario's own is always the first.
     [[nodiscard]] std::vector<ListedProtocol> comparedProtocols(const Scenario& scenario) const;
     [[nodiscard]] bool usesLabRule(const Scenario& scenario) const;
 };

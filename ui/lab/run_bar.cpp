@@ -14,6 +14,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
+#include "ui/report/report_language.h"
 
 #include <QAbstractSpinBox>
 #include <QComboBox>
@@ -206,7 +207,7 @@ void RunBar::refresh(const QString& advice)
 {
     refreshButtons();
     refreshSpeed();
-    m_sentence->setText(withRunNumber(sentence(advice)));
+    m_sentence->setText(withUnbrokenUnits(withRunNumber(sentence(advice))));
     const Scenario& scenario = m_lab.shownScenario();
     const bool hasSyntheticImages = datasets::isSynthetic(scenario.dataset) && !scenario.dataset.isPoints();
     m_synthetic->setVisible(scenario.workload == Workload::training && hasSyntheticImages);

@@ -8,6 +8,7 @@
 #include "ui/lab/lab_page.h"
 #include "ui/lessons/lesson_session.h"
 #include "ui/report/formula.h"
+#include "ui/report/report_language.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
@@ -54,8 +55,7 @@ QString withLocalUnits(QString text)
 {
     static const QRegularExpression seconds(QStringLiteral("([0-9]\\.[0-9]) s\\b"));
     text.replace(seconds, engineText(GOSSIP_TEXT("%1 s")).arg(QStringLiteral("\\1")));
-    static const QRegularExpression space(QStringLiteral("(?<=[0-9]) (?=%|m?s\\b)"));
-    return text.replace(space, QString(QChar(QChar::Nbsp)));
+    return withUnbrokenUnits(text);
 }
 
 }  // namespace

@@ -6,6 +6,13 @@
 
 namespace gossip::ui {
 
+QString withUnbrokenUnits(QString text)
+{
+    static const QRegularExpression spaceBeforeUnit(
+        QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
+    return text.replace(spaceBeforeUnit, QString(QChar::Nbsp));
+}
+
 QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate)
 {
     // Substitute with the engine's own function, which leaves a "%2" inside an argument untouched.
@@ -46,16 +53,13 @@ QString ReportLanguage::translated(const std::string& text) const
 
 QString ReportLanguage::text(const gossip::LocalizedText& message) const
 {
-    static const QRegularExpression unit(
-        QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
     QString result = formatLocalizedText(message, [this](const std::string& text) { return translated(text); });
     if (isJapanese()) {
         // Seconds that were formatted as part of an argument get the Japanese unit too.
         static const QRegularExpression seconds(QStringLiteral("([0-9]\\.[0-9]) s\\b"));
         result = withJapanesePercentSigns(result).replace(seconds, translated("%1 s").arg(QStringLiteral("\\1")));
     }
-    result.replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
-    return noteScript(result);
+    return noteScript(withUnbrokenUnits(result));
 }
 
 QString ReportLanguage::noteScript(QString text) const

@@ -13,6 +13,9 @@
 
 namespace gossip::ui {
 
+/// Keeps each number in \p text on the same line as its unit.
+QString withUnbrokenUnits(QString text);
+
 using TextOf = std::function<QString(const gossip::LocalizedText&)>;  ///< Translates a text with its arguments.
 using Translate = std::function<QString(const std::string&)>;         ///< Translates a single source text.
 

@@ -83,6 +83,9 @@ Json compare::tunedValuesByKey(const Trial& run)
     if (run.tuned.learningRate) {
         values[kLearningRateKey] = *run.tuned.learningRate;
     }
+    if (run.tuned.runningAverage) {
+        values[kRunningAverageKey] = *run.tuned.runningAverage;
+    }
     return values;
 }
 
@@ -133,6 +136,9 @@ std::string compare::trialName(const ComparisonPlan& plan, const Trial& run)
         if (value) {
             name += prefix + canonicalJson(*value);
         }
+    }
+    if (run.tuned.runningAverage == true) {
+        name += "-avg";
     }
     return name;
 }

@@ -45,6 +45,7 @@ struct TunedValues {
     std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey().
     std::optional<double> learningRate = {};
     std::optional<double> coupling = {};  ///< The moving rate α of EASGD and its relatives.
+    std::optional<bool> runningAverage = {};
 
     bool operator==(const TunedValues&) const = default;
 };
@@ -52,7 +53,7 @@ struct TunedValues {
 /// Identifies one run of a comparison. trialScenario() returns its full scenario.
 struct Trial {
     /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the variant comes first if
-    /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("easgd-2-lr0.03-x10-c0.5").
+    /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("easgd-2-lr0.03-x10-c0.5-avg").
     std::string name = {};
     std::string protocol;
     std::uint64_t seed = 0;
@@ -68,6 +69,7 @@ struct Trial {
 struct ComparisonPlan {
     /// If true, each variant searches for the settings that it should use; see engine/compare/search/search.h.
     bool searches = false;
+    bool searchesRunningAverage = true;  ///< False for a search that version 3.1 has begun, which keeps its runs.
     ScenarioDocument scenario;           ///< What the variants share.
     std::vector<std::string> protocols;  ///< The distinct protocols of the variants.
     std::vector<std::string> keys;       ///< The other keys that any variant sets.

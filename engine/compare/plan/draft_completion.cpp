@@ -110,6 +110,9 @@ Result<void> writeSpecification(PlanDraft& draft, bool hasNotes)
     Json stored{{"schema_version", 1},  {"experiment", "comparison"}, {kNetworkModelKey, kNetworkModel},
                 {"scenario", document}, {"variants", Json::array()},  {"seeds", plan.seeds},
                 {"tune", plan.searches}};
+    if (plan.searches && plan.searchesRunningAverage) {
+        stored[kTuneRunningAverageKey] = true;
+    }
     for (const VariantDraft& variant : draft.variants) {
         stored["variants"].push_back(
             Json{{"name", variant.name}, {"set", variant.settings}, {"traffic_budget", variant.trafficBudget}});
@@ -137,6 +140,9 @@ std::vector<std::string> variedAndTunedKeys(const ComparisonPlan& plan)
         return keys;
     }
     keys.emplace_back(kLearningRateKey);
+    if (plan.searchesRunningAverage) {
+        keys.emplace_back(kRunningAverageKey);
+    }
     for (const std::string& protocol : plan.protocols) {
         for (const ParameterInfo* tuned : {exchangeRateParameter(protocol), couplingParameter(protocol)}) {
             if (tuned != nullptr && std::ranges::count(keys, "protocol." + tuned->key) == 0) {

@@ -18,6 +18,9 @@ namespace gossip::compare {
 inline constexpr const char* kNetworkModelKey = "network_model";
 inline constexpr const char* kNetworkModel = "tcp";
 inline constexpr const char* kLearningRateKey = "training.learning_rate";
+inline constexpr const char* kRunningAverageKey = "training.running_average";
+/// A stored plan has this key since version 4; see ComparisonPlan::searchesRunningAverage.
+inline constexpr const char* kTuneRunningAverageKey = "tune_running_average";
 
 /// Returns the settings that an object such as {"network.loss": 0.1} stands for.
 Settings settingsOf(const Json& values);

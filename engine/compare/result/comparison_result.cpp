@@ -173,31 +173,6 @@ LocalizedText verdictCondition(const ComparisonResult& result)
     return condition;
 }
 
-/// The target is timed on the workers' own models. Those of gossip lag behind their average, which is what gets
-/// exported, whereas in Local SGD they are the average. Where that matters, the result gives both times.
-void addAveragedModelNote(ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
-{
-    constexpr double kClearlySooner = 0.8;
-    std::vector<LocalizedText> times;
-    for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        const VariantResult& variant = result.variants[i];
-        if (!variant.averagedTimeToTargetS || variant.hasLostTarget) {
-            continue;
-        }
-        const double averagedS = variant.averagedTimeToTargetS->mean;
-        const double ownS = variant.timeToTargetS ? variant.timeToTargetS->mean : HUGE_VAL;
-        if (averagedS < kClearlySooner * ownS && ownS - averagedS > evidence[i].resolutionS) {
-            const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatSeconds(averagedS, variant.resolutionS)}};
-            times.push_back({GOSSIP_TEXT("%1 for %2"), {time, variant.name}});
-        }
-    }
-    if (!times.empty()) {
-        const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
-        result.notes.push_back({GOSSIP_TEXT("The averaged model reaches %1 before the workers’ own models: %2."),
-                                {target, joinedTexts(GOSSIP_TEXT("%1; %2"), times)}});
-    }
-}
-
 /// See ComparisonResult::ranksByTime. While a search goes on, any of its points counts.
 bool isRankedByTime(const ComparisonResult& result)
 {
@@ -324,7 +299,6 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     }
     result.ranksByTime = isRankedByTime(result);
     result.notes = outcome.plan.notes;
-    addAveragedModelNote(result, evidence);
     if (!result.isComplete) {
         result.verdict = undecidedVerdict(outcome);
     } else if (result.plan.hasLargerModel) {

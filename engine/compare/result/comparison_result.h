@@ -57,8 +57,6 @@ struct VariantResult {
     /// makes them lower bounds.
     std::optional<Estimate> bytesToTarget;
     std::optional<Estimate> timeToTargetS;
-    /// The same for the average of the workers' models, if it reached the target in every run.
-    std::optional<Estimate> averagedTimeToTargetS;
     /// By rising accuracy. Unlike the mean accuracy at each time, they meet the target at `timeToTargetS`, where they
     /// end. Empty if no run reached the target.
     std::vector<TimeToAccuracy> timesToAccuracy;

@@ -91,6 +91,7 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
         row[compare::kLearningRateKey] = numberOrNull(run.tuned.learningRate);
         row["exchange_rate"] = numberOrNull(run.tuned.exchangeRate);
         row["coupling"] = numberOrNull(run.tuned.coupling);
+        row[compare::kRunningAverageKey] = numberOrNull(run.tuned.runningAverage);
     }
     row["traffic_budget"] =
         result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
@@ -107,7 +108,6 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     addEstimateColumns(row, "waited_share", result.waitedShare);
     addEstimateColumns(row, "bytes_to_target", result.bytesToTarget);
     addEstimateColumns(row, "time_to_target_s", result.timeToTargetS);
-    addEstimateColumns(row, "averaged_time_to_target_s", result.averagedTimeToTargetS);
     row["warnings"] = remarksText(result);
     return row;
 }

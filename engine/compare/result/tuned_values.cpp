@@ -63,6 +63,9 @@ std::optional<LocalizedText> tunedValuesLabel(const Trial& run)
     if (run.tuned.learningRate) {
         parts.push_back({GOSSIP_TEXT("learning rate %1"), {formatSignificant(*run.tuned.learningRate, kDigits)}});
     }
+    if (run.tuned.runningAverage == true) {
+        parts.push_back({GOSSIP_TEXT("running average"), {}});
+    }
     if (parts.empty()) {
         return std::nullopt;
     }

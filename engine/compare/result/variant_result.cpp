@@ -152,23 +152,6 @@ std::vector<TimeToAccuracy> meanTimesToAccuracy(const VariantResult& variant, do
     return times;
 }
 
-/// Returns when the output model of \p row first met \p target in two evaluations in a row.
-std::optional<double> averagedTimeToTarget(const TrialResult& row, double target)
-{
-    if (row.validationScore) {
-        return std::nullopt;  // The target refers to the validation data, on which only the local models are scored.
-    }
-    std::vector<CurvePoint> evaluations = row.curve;
-    std::erase_if(evaluations, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
-    const auto first = std::ranges::adjacent_find(evaluations, [target](const CurvePoint& a, const CurvePoint& b) {
-        return a.averagedAccuracy >= target && b.averagedAccuracy >= target;
-    });
-    if (first == evaluations.end()) {
-        return std::nullopt;
-    }
-    return first->timeS;
-}
-
 /// See VariantResult::hasLostTarget. The mean decides, so that one unlucky last evaluation does not.
 bool hasLostTarget(const VariantRows& rows, double target)
 {
@@ -237,10 +220,6 @@ void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantR
     }
     const double target = plan.firstScenario.effectiveTargetAccuracy();
     result.hasLostTarget = hasLostTarget(rows, target);
-    if (target > 0.0) {
-        result.averagedTimeToTargetS = meanOverSeeds(
-            valuesBySeed(rows, [target](const TrialResult& row) { return averagedTimeToTarget(row, target); }));
-    }
     if (result.reached > 0 && !evidence.timesS.empty()) {
         result.timeToTargetS = meanOverSeeds(evidence.timesS);
         result.timesToAccuracy = meanTimesToAccuracy(result, target);

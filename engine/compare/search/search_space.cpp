@@ -4,6 +4,7 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/effective_settings.h"
+#include "engine/scenario/keys/keys.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,6 +13,20 @@ namespace gossip::compare {
 
 namespace {
 
+/// Returns true if \p variant has a value of its own for the key \p name in \p section, or for its override.
+bool setsItself(const ComparisonPlan& plan, const Variant& variant, const std::string& section, const std::string& name)
+{
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const std::string& key = plan.keys[i];
+        const bool isOverride = key.starts_with(scenario::kOverridesKey) && key.ends_with("." + name);
+        const bool isSameKey = isOverride || key == section + "." + name;
+        if (isSameKey && !variant.values[i].empty()) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// Returns true if a search may choose the protocol's \p parameter, which is null if the protocol has none.
 bool isSearchable(const ComparisonPlan& plan, const Variant& variant, const Scenario& own,
                   const ParameterInfo* parameter)
@@ -19,14 +34,7 @@ bool isSearchable(const ComparisonPlan& plan, const Variant& variant, const Scen
     if (parameter == nullptr || !hasEffect(own, "protocol." + parameter->key)) {
         return false;
     }
-    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        // This matches both "protocol.<key>" and "protocol_overrides.<id>.<key>".
-        const bool isParameter = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + parameter->key);
-        if (isParameter && !variant.values[i].empty()) {
-            return false;
-        }
-    }
-    return true;
+    return !setsItself(plan, variant, "protocol", parameter->key);
 }
 
 /// Returns the space of a protocol whose exchange \p rate has the value \p own in the scenario.
@@ -83,6 +91,9 @@ SearchSpace searchSpaceOf(const ComparisonPlan& plan, std::size_t variant)
     }
     if (own.workload == Workload::training) {
         space.start.learningRate = own.training.learningRate;
+        if (plan.searchesRunningAverage && !setsItself(plan, searched, "training", "running_average")) {
+            space.start.runningAverage = own.training.runningAverage;
+        }
     }
     return space;
 }
@@ -93,6 +104,9 @@ std::vector<TunedValues> neighborsOf(const TunedValues& center, bool isFarOff)
     std::vector<TunedValues> neighbors;
     addScaledCopies(neighbors, center, &TunedValues::learningRate, {2.0, 0.5});
     addScaledCopies(neighbors, center, &TunedValues::coupling, {2.0, 0.5});
+    if (center.runningAverage) {
+        neighbors.emplace_back(center).runningAverage = !*center.runningAverage;
+    }
     if (isFarOff) {
         addScaledCopies(neighbors, center, &TunedValues::learningRate, {1.0 / 64, 1.0 / 8, 8.0, 64.0});
     }

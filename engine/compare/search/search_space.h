@@ -27,8 +27,8 @@ struct SearchSpace {
 /// Returns what can be searched for `plan.variants[variant]`. A value that the variant itself sets is left as it is.
 SearchSpace searchSpaceOf(const ComparisonPlan& plan, std::size_t variant);
 
-/// Returns the settings with twice and half the learning rate of \p center, and those with twice and half its coupling.
-/// They may be out of range.
+/// Returns the settings with twice and half the learning rate of \p center, those with twice and half its coupling, and
+/// the one with the running average switched over. They may be out of range.
 /// \param isFarOff  True if \p center has learned nothing. Close neighbors would then not show the way, so much higher
 ///                  and lower learning rates are added.
 std::vector<TunedValues> neighborsOf(const TunedValues& center, bool isFarOff);

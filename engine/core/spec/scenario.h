@@ -115,6 +115,7 @@ struct Scenario {
     /// Returns the worker's name. Without one, that is its sites if it has several, and otherwise its index.
     /// kServerReplica is "server".
     [[nodiscard]] std::string workerName(int worker) const;
+    [[nodiscard]] bool usesRunningAverage() const { return workload == Workload::training && training.runningAverage; }
     /// Returns the test accuracy (0 to 1) for which the time to target is measured: stop.target_accuracy if it is set,
     /// otherwise evaluation.goal. 0 means that there is no target.
     [[nodiscard]] double effectiveTargetAccuracy() const

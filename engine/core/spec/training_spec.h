@@ -119,6 +119,8 @@ struct TrainingSpec {
     /// Per-class loss weights, normalized so that their mean over the samples is 1.
     ClassWeights classWeights = ClassWeights::none;
     std::map<std::string, double> classWeightsByName;
+    /// If true, a worker's model is the running average of the models that it has seen. The training stays the same.
+    bool runningAverage = false;
 };
 
 }  // namespace gossip

@@ -142,6 +142,9 @@ public:
     {
         worker.send({.to = rejoiner, .values = worker.parameters()});
     }
+    /// Returns true if the workers return to a shared model in rounds. The protocol then adds that model to
+    /// Worker::runningAverage(), and the engine adds none.
+    [[nodiscard]] virtual bool hasSharedModel() const { return false; }
     /// A protocol that has sum-weights, an exchange probability or an inbox reports them here.
     [[nodiscard]] virtual ProtocolState state() const { return {}; }
     /// Saves or loads, for a checkpoint, all state that does not follow from the scenario; see Archive for an example.

@@ -71,7 +71,8 @@ Result<void> checkEntry(const ProtocolEntry& entry)
         return error("Protocol \"%1\" must set both hasServer and makeServer, or neither", {info.id});
     }
     // The scenario itself uses these keys, so they count as taken from the start.
-    std::set<std::string> takenKeys = {"id", "timeout_s", "learning_rate", "momentum", "nesterov", "weight_decay"};
+    std::set<std::string> takenKeys = {"id",       "timeout_s",    "learning_rate",  "momentum",
+                                       "nesterov", "weight_decay", "running_average"};
     for (const ParameterInfo& parameter : info.parameters) {
         const bool isNewKey = takenKeys.insert(parameter.key).second;
         if (!isNewKey || !isWellFormedName(parameter.key, '_')) {
@@ -149,6 +150,20 @@ const ParameterInfo* exchangeRateParameter(const std::string& protocol)
         }
     }
     return nullptr;
+}
+
+double exchangesPerStep(const ProtocolSpec& spec)
+{
+    if (!findProtocol(spec.id)->exchanges) {
+        return 0.0;
+    }
+    const ParameterInfo* rate = exchangeRateParameter(spec.id);
+    if (rate == nullptr || rate->key == "density") {
+        return 1.0;
+    }
+    const auto given = spec.parameters.find(rate->key);
+    const double value = given == spec.parameters.end() ? rate->defaultValue : given->second;
+    return rate->integer ? 1.0 / value : value;
 }
 
 bool isGossip(const std::string& protocol)

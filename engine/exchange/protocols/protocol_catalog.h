@@ -69,6 +69,9 @@ bool isGossip(const std::string& protocol);
 /// Returns the parameter that sets how much \p protocol exchanges, or null if it has none. It is a period in steps if
 /// it is an integer, and otherwise a probability or a density.
 const ParameterInfo* exchangeRateParameter(const std::string& protocol);
+/// Returns how often a worker exchanges with the settings \p spec, per step and at the start of the run: the gossip
+/// probability, the inverse of the period, 1 if it exchanges at every step, and 0 if it never does.
+double exchangesPerStep(const ProtocolSpec& spec);
 
 /// The mean traffic of one step of one worker.
 struct ExpectedTraffic {

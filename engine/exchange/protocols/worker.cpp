@@ -33,6 +33,20 @@ void Worker::mix(const Message& message, double share)
             float(share));
 }
 
+void Worker::seePeerModel(std::span<const float> model)
+{
+    if (RunningAverage* average = runningAverage()) {
+        average->addPeerModel(model);
+    }
+}
+
+void Worker::seeSharedModel()
+{
+    if (RunningAverage* average = runningAverage()) {
+        average->addOwnModel(parameters(), 1.0);
+    }
+}
+
 std::optional<int> randomNeighbor(Worker& worker)
 {
     const Neighbors neighbors = worker.neighbors();

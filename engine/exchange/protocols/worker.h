@@ -4,6 +4,7 @@
 #include "engine/core/philox.h"
 #include "engine/core/spec/network_spec.h"
 #include "engine/exchange/protocols/message.h"
+#include "engine/exchange/protocols/running_average.h"
 #include "engine/exchange/topology/topology.h"
 
 #include <atomic>
@@ -90,6 +91,9 @@ public:
                                   float factor = 1.0F) = 0;
     /// Returns null for the server and in workloads without gradients.
     [[nodiscard]] virtual WorkerOptimizer* optimizer() = 0;
+    /// Returns null if the scenario asks for none. The engine adds the worker's own model after each step, and the
+    /// protocol adds those models of its peers that it trusts.
+    [[nodiscard]] virtual RunningAverage* runningAverage() = 0;
 
     // --- Sending ---
 
@@ -127,6 +131,11 @@ public:
     /// Mixes the message's values v into the parameters, x ← x + share (v − x), and calls recordMix(). Aborts during a
     /// step.
     void mix(const Message& message, double share);
+    /// Adds the whole model of another replica to runningAverage(), if there is one.
+    void seePeerModel(std::span<const float> model);
+    /// Adds the parameters to runningAverage(), if there is one, as the result of a round; see
+    /// Protocol::hasSharedModel().
+    void seeSharedModel();
     /// Records the staleness of a model that the protocol mixes in by a rule of its own. Staleness is the number of
     /// steps that the sender has taken since it sent the model.
     /// \param share  Weight that the model has in the result.

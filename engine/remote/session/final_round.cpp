@@ -61,7 +61,7 @@ void FinalRound::contribute(bool areOutdated)
         }
     }
     if (const std::optional<int> server = m_run.group().server(); server && contributes(*server)) {
-        m_run.group().copyParameters(*server, mean);
+        m_run.group().copyScoredModel(*server, mean);
         own.isServerModel = true;
     }
     averaging.setOwnContribution(own, mean);

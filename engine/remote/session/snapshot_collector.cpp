@@ -48,9 +48,10 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
         std::erase_if(m_answered, [](const auto& each) { return each.second.lastBody.expired(); });
     }
     AnsweredRequest& answered = m_answered[to];
-    const auto send = [&](int replica, MessageBody body) {
+    const auto send = [&](int replica, MessageBody body, bool isModel) {
         answered.lastBody = body;
-        m_sender.send(to, SnapshotReply{request.id, replica}, transport::Lane::bulk, std::move(body));
+        const SnapshotReply reply{.requestId = request.id, .replica = replica, .isModel = isModel};
+        m_sender.send(to, reply, transport::Lane::bulk, std::move(body));
     };
     const bool isNew = request.id != answered.requestId;
     if (isNew && !answered.lastBody.expired()) {
@@ -69,11 +70,14 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
             bodies = models();
         }
         for (const auto& [replica, body] : bodies) {
-            send(replica, body);
+            send(replica, body, /*isModel=*/true);
         }
-    } else if (isNew && mayHaveSketches) {
+    }
+    // Running averages do not tell how far apart the models are that train.
+    const bool needsSketches = !request.wantsModels || m_group.hasRunningAverages();
+    if (isNew && needsSketches && mayHaveSketches) {
         for (const auto& [worker, sketch] : sketches()) {
-            send(worker, m_codec.encodeValues(sketch));
+            send(worker, m_codec.encodeValues(sketch), /*isModel=*/false);
         }
     }
     SnapshotReply finalReply{.requestId = request.id, .replica = std::nullopt};
@@ -91,9 +95,7 @@ void SnapshotCollector::beginCollecting(const std::set<ProcessId>& from, bool wa
     for (const ProcessId process : from) {
         m_balances.ask(process, *m_request);
     }
-    // The local workers' sketches complete the collection. They never mix with whole models, because only an observer
-    // asks for those, and it has no workers.
-    m_collected = sketches();
+    m_collectedSketches = sketches();  // Those of the local workers complete the collection.
 }
 
 void SnapshotCollector::sendRequests()
@@ -112,17 +114,20 @@ RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply&
         m_balances.accept(from, reply.balance);
         return nullptr;
     }
-    std::optional<FlatArray> values;
-    if (m_request->wantsModels) {
-        values = m_codec.decodeModel(body);
-    } else if (body && body->size() == sizeof(float) * ModelCodec::kSketchSize) {
-        values = FlatArray(ModelCodec::kSketchSize);
-        unpack(*body, Compression::none, *values);
+    if (reply.isModel) {
+        std::optional<FlatArray> model = m_codec.decodeModel(body);
+        if (!model || !m_request->wantsModels) {
+            return kMalformed;
+        }
+        m_collectedModels[*reply.replica] = std::move(*model);
+        return nullptr;
     }
-    if (!values) {
+    if (!body || body->size() != sizeof(float) * ModelCodec::kSketchSize) {
         return kMalformed;
     }
-    m_collected[*reply.replica] = std::move(*values);
+    FlatArray sketch(ModelCodec::kSketchSize);
+    unpack(*body, Compression::none, sketch);
+    m_collectedSketches[*reply.replica] = std::move(sketch);
     return nullptr;
 }
 
@@ -149,16 +154,11 @@ std::map<ProcessId, WeightBalance> SnapshotCollector::balances() const
 
 std::map<int, FlatArray> SnapshotCollector::finish()
 {
-    const bool areWholeModels = m_request->wantsModels;
     m_request.reset();
-    std::map<int, FlatArray> collected = std::exchange(m_collected, {});
-    if (!areWholeModels) {
-        return collected;
-    }
-    for (auto& [replica, x] : collected) {
+    for (auto& [replica, x] : std::exchange(m_collectedModels, {})) {
         m_group.directory().setRemoteModel(replica, std::move(x));
     }
-    return {};
+    return std::exchange(m_collectedSketches, {});
 }
 
 }  // namespace gossip::remote

@@ -49,7 +49,7 @@ public:
     /// empty map if any of them is missing.
     [[nodiscard]] std::map<ProcessId, WeightBalance> balances() const;
     /// Ends the collection. Whole models are passed to the worker group's directory of remote replicas.
-    /// \return The sketches by worker, including those of this process; empty if whole models were collected.
+    /// \return The sketches by worker, including those of this process.
     std::map<int, FlatArray> finish();
 
 private:
@@ -75,7 +75,8 @@ private:
     } m_cut;
 
     std::optional<SnapshotRequest> m_request;
-    std::map<int, FlatArray> m_collected;
+    std::map<int, FlatArray> m_collectedModels;
+    std::map<int, FlatArray> m_collectedSketches;
     PendingRequests<std::optional<WeightBalance>> m_balances{0.0, 0.0};  ///< The final replies to m_request.
 };
 

@@ -233,6 +233,7 @@ struct SnapshotReply {
     std::uint64_t requestId = 0;
     std::optional<int> replica;                 ///< Nullopt marks the final reply.
     std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
+    bool isModel = false;                       ///< True if the body is the replica's scored model, and not a sketch.
 };
 
 using Payload =

@@ -253,8 +253,8 @@ Result<void> checkKeepsSources(const std::string& output, const std::string& fol
         }
     }
     for (const char* own :
-         {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "predictions.csv", "comparison.csv",
-          "corrections.csv", "model.onnx", "best.onnx", "before-loss.onnx", "models", "runs"}) {
+         {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "latest_models.csv", "predictions.csv",
+          "comparison.csv", "corrections.csv", "model.onnx", "best.onnx", "before-loss.onnx", "models", "runs"}) {
         GOSSIP_TRY(platform::checkKeepsInput(output, folder + "/" + own));
     }
     return {};

@@ -44,6 +44,7 @@ public:
     {
         GOSSIP_TRY(readMetrics());
         readRows(workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
+        readRows(latestModelsTable(), [this](const MetricsRow& row) { return addLatestScore(row); });
         readRows(groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
         readRows(eventsTable(), [&](const EventRow& row) { return addEvent(row, onEvent); });
         readRows(exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
@@ -97,6 +98,14 @@ private:
         Record* record = recordAt(row.timeS);
         if (record != nullptr && int(record->workers.size()) < workers()) {
             record->workers.push_back(row);
+        }
+        return true;
+    }
+
+    bool addLatestScore(const MetricsRow& row)
+    {
+        if (Record* record = recordAt(row.timeS)) {
+            record->metrics.latestScore = row.latestScore;
         }
         return true;
     }
@@ -300,8 +309,9 @@ bool clearForNewRun(const std::string& folder)
         return false;
     }
     // These are the files that a run writes before its first checkpoint.
-    const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",   "workers.csv",
-                                        "events.csv",    "groups.csv", "exchanges.csv", "checkpoint"};
+    const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",
+                                        "workers.csv",   "events.csv", "groups.csv",
+                                        "exchanges.csv", "checkpoint", "latest_models.csv"};
     std::vector<fs::path> leftovers;
     for (fs::recursive_directory_iterator entry(folder, failure), end; entry != end; entry.increment(failure)) {
         const fs::path& path = entry->path();

@@ -68,8 +68,9 @@ struct RunFolder::Impl {
     std::optional<platform::FolderLock> lock;
     const LogLevel logLevel;
     std::optional<RunLog> log;  // Created after the other files.
-    std::optional<platform::AppendFile> metrics, workers, events, groups, ledger;
+    std::optional<platform::AppendFile> metrics, workers, events, groups, ledger, latestModels;
     bool hasLedger = false;
+    bool hasLatestModels = false;
     CsvBuilder csv;                // Reused to avoid an allocation per record.
     std::optional<Error> failure;  // The first error.
     bool isTakenOver = false;      // True once another process has written to one of the tables.
@@ -124,10 +125,17 @@ struct RunFolder::Impl {
         if (hasLedger) {
             all.emplace_back(ledgerTable(), ledger);
         }
+        if (hasLatestModels) {
+            all.emplace_back(latestModelsTable(), latestModels);
+        }
         return all;
     }
 
-    void configure(const Scenario& resolved) { hasLedger = resolved.clock == Clock::distributed; }
+    void configure(const Scenario& resolved)
+    {
+        hasLedger = resolved.clock == Clock::distributed;
+        hasLatestModels = resolved.usesRunningAverage() && !hasLedger;
+    }
 
     Result<void> createFiles(const ScenarioDocument& document)
     {
@@ -207,6 +215,9 @@ struct RunFolder::Impl {
         GOSSIP_TRY(appendLines(*groups, groupsTable(), record.groups));
         if (record.weights && hasLedger) {
             GOSSIP_TRY(appendLines(*ledger, ledgerTable(), {LedgerRow{*record.weights, record.metrics.timeS}}));
+        }
+        if (record.metrics.latestScore && hasLatestModels) {
+            GOSSIP_TRY(appendLines(*latestModels, latestModelsTable(), {record.metrics}));
         }
         // Write metrics.csv last, so that every time it lists already has its rows in the other files.
         return appendLines(*metrics, metricsTable(), {record.metrics});

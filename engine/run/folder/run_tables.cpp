@@ -102,6 +102,14 @@ const CsvSchema<MetricsRow>& metricsTable()
     return table;
 }
 
+const CsvSchema<MetricsRow>& latestModelsTable()
+{
+    static const CsvSchema<MetricsRow> table{
+        .fileName = "latest_models.csv",
+        .columns = {{"time_s", &MetricsRow::timeS}, {"score", &MetricsRow::latestScore}}};
+    return table;
+}
+
 const CsvSchema<WorkerRow>& workersTable()
 {
     static const CsvSchema<WorkerRow> table{.fileName = "workers.csv",

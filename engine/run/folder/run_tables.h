@@ -25,6 +25,7 @@ struct LedgerRow : WeightAccount {
 };
 
 const CsvSchema<MetricsRow>& metricsTable();
+const CsvSchema<MetricsRow>& latestModelsTable();  ///< Holds only the time and MetricsRow::latestScore.
 const CsvSchema<WorkerRow>& workersTable();
 const CsvSchema<EventRow>& eventsTable();
 const CsvSchema<GroupRow>& groupsTable();

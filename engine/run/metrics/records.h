@@ -53,6 +53,9 @@ struct MetricsRow {
     std::optional<double> averagedBalancedAccuracy;
     /// `evaluation.metric` on the validation set, if the data have one. Models and settings are selected by it.
     std::optional<double> validationScore;
+    /// `evaluation.metric` of the models that the running averages hide; see RunOptions::testsLatestModels. It is
+    /// written to latest_models.csv instead.
+    std::optional<double> latestScore;
     /// Only in metrics.csv, where a row without an evaluation repeats the latest one so that a plot has no gaps.
     bool repeatsScores = false;
 };

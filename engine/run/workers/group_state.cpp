@@ -125,6 +125,7 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       arrays(work->flatSize()),
       steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
       exchanges(findProtocol(scenario.protocol.id)->exchanges),
+      exchangeRate(exchangesPerStep(scenario.protocol)),
       stepsByReplica(std::size_t(workers()) + (protocolHasServer(scenario) ? 1 : 0)),
       m_maxSpeed(maxWorkerSpeed(scenario.workers)),
       m_activeFaults(std::make_shared<const ActiveFaults>(scenario, protocolHasServer(scenario)))

@@ -95,7 +95,8 @@ struct GroupState {
     ArrayPool arrays;  ///< Provides the messages' arrays; must outlive the replicas' inboxes.
     std::vector<std::unique_ptr<Replica>> replicas;  ///< Indexed by replica number; the server, if any, is last.
     StepCounter steps;
-    const bool exchanges;  ///< False if the protocol never sends.
+    const bool exchanges;       ///< False if the protocol never sends.
+    const double exchangeRate;  ///< See exchangesPerStep().
     /// The step count of each replica. They are stored contiguously, because other replicas read them often.
     std::vector<std::atomic<std::uint64_t>> stepsByReplica;
 

@@ -279,7 +279,7 @@ GroupSnapshot GroupView::snapshot(double nowS)
     GroupSnapshot result;
     result.timeS = nowS;
     if (server()) {
-        copyParameters(*server(), result.server.emplace());
+        copyScoredModel(*server(), result.server.emplace());
     }
     result.islands = islands();
     StepStatistics total;
@@ -307,6 +307,13 @@ GroupSnapshot GroupView::snapshot(double nowS)
     removeDeadWorkers(result.islands, result.rows);
     if (hasLocalSteps.has_value()) {
         addSynchronizedModels(result, *hasLocalSteps);
+    }
+    if (hasRunningAverages()) {
+        result.averages = result.latestModels();
+        for (std::size_t i = 0; i < result.living.size(); ++i) {
+            useRunningAverage(result.living[i], result.averages[i]);
+        }
+        result.hasLatestModels = std::ranges::all_of(result.living, [this](int worker) { return isLocal(worker); });
     }
     if (!work().hasData()) {
         for (std::size_t i = 0; i < result.living.size(); ++i) {
@@ -416,6 +423,22 @@ void GroupView::copyParameters(int id, FlatArray& out) const
 
 void GroupView::copyScoredModel(int id, FlatArray& out) const
 {
+    copyLatestModel(id, out);
+    useRunningAverage(id, out);
+}
+
+void GroupView::useRunningAverage(int id, FlatArray& model) const
+{
+    const Replica& replica = m_shared.at(id);
+    const Lock lock(replica.mutex);
+    if (replica.average && !replica.average->model().empty()) {
+        const std::span<const float> average = replica.average->model();
+        model.assign(average.begin(), average.end());
+    }
+}
+
+void GroupView::copyLatestModel(int id, FlatArray& out) const
+{
     const Replica& worker = m_shared.at(id);
     const Lock lock(worker.mutex);
     const std::optional<SynchronizedModels> synchronized = worker.protocol->state().synchronized;
@@ -430,10 +453,13 @@ std::vector<FlatArray> GroupView::modelsOf(const std::vector<int>& workers) cons
 {
     std::vector<FlatArray> models(workers.size());
     for (std::size_t i = 0; i < workers.size(); ++i) {
-        copyScoredModel(workers[i], models[i]);
+        copyLatestModel(workers[i], models[i]);
     }
     for (const std::vector<int>& island : islands()) {
         useSynchronizedModels(island, workers, models);
+    }
+    for (std::size_t i = 0; i < workers.size(); ++i) {
+        useRunningAverage(workers[i], models[i]);
     }
     return models;
 }
@@ -446,7 +472,7 @@ void GroupView::useSynchronizedModels(const std::vector<int>& island, const std:
 {
     if (m_shared.scenario.clock == Clock::distributed) {  // The rounds of other nodes are unknown.
         for (std::size_t i = 0; i < workers.size(); ++i) {
-            copyScoredModel(workers[i], models[i]);
+            copyLatestModel(workers[i], models[i]);
         }
         return;
     }

@@ -22,16 +22,25 @@ struct GroupSnapshot {
     std::vector<FlatArray> parameters;  ///< One array per entry of `living`.
     /// Like `parameters`, at the last completed round. Empty unless the workers train locally between rounds.
     std::vector<FlatArray> atLastRound;
-    std::optional<FlatArray> server;        ///< The server's parameters, if the protocol has a server.
+    /// The running averages, one per entry of `living`. Empty unless the scenario asks for them.
+    std::vector<FlatArray> averages;
+    std::optional<FlatArray> server;        ///< The server's model as it is scored, if the protocol has a server.
     std::vector<WorkerRow> rows;            ///< One row per worker; distance and accuracy are not filled in yet.
     MetricsRow metrics;                     ///< Counters, and the loss and staleness since the previous snapshot.
     std::vector<std::vector<int>> islands;  ///< See islandsOf().
     bool isComplete = true;  ///< False if the parameters of some live replicas are in another process and missing here.
+    /// False if `parameters` holds running averages, which are all that another process sends of its workers' models.
+    bool hasLatestModels = true;
 
+    /// Returns the models that would be scored without running averages, one per entry of `living`.
+    [[nodiscard]] const std::vector<FlatArray>& latestModels() const
+    {
+        return atLastRound.empty() ? parameters : atLastRound;
+    }
     /// Returns the models whose accuracy is reported, one per entry of `living`.
     [[nodiscard]] const std::vector<FlatArray>& scoredModels() const
     {
-        return atLastRound.empty() ? parameters : atLastRound;
+        return averages.empty() ? latestModels() : averages;
     }
     /// Returns the workers of the first of the largest islands, or none if no worker is alive.
     [[nodiscard]] std::vector<int> largestIsland() const;
@@ -52,6 +61,7 @@ public:
     /// Returns the server's replica number, or nullopt if the protocol has no server.
     [[nodiscard]] std::optional<int> server() const { return m_shared.server(); }
     [[nodiscard]] const WorkFactory& work() const { return *m_shared.work; }
+    [[nodiscard]] bool hasRunningAverages() const { return m_shared.scenario.usesRunningAverage(); }
     [[nodiscard]] const Network& network() const { return m_shared.network; }
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
     [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const { return m_shared.activeFaults(); }
@@ -101,10 +111,11 @@ public:
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
     /// Copies one replica's parameters. For a remote replica these are the last ones received, or empty.
     void copyParameters(int replica, FlatArray& out) const;
-    /// Like copyParameters(), but in training it prefers the latest of ProtocolState::synchronized.
+    /// Like copyParameters(), but in training it prefers the running average, and then the latest of
+    /// ProtocolState::synchronized.
     void copyScoredModel(int replica, FlatArray& out) const;
     /// Returns the models of \p workers (in ascending order) as they are scored. They are the workers' parameters
-    /// unless the protocol has ProtocolState::synchronized.
+    /// unless there are running averages, or the protocol has ProtocolState::synchronized.
     [[nodiscard]] std::vector<FlatArray> modelsOf(const std::vector<int>& workers) const;
 
 protected:
@@ -119,6 +130,9 @@ private:
                                   double nowS) const GOSSIP_REQUIRES(worker.mutex);
     [[nodiscard]] MetricsRow closeInterval(const StepStatistics& statistics, double nowS);
     void addSynchronizedModels(GroupSnapshot& snapshot, bool hasLocalSteps) const;
+    void copyLatestModel(int replica, FlatArray& out) const;
+    /// Leaves \p model as it is if the replica has no running average yet.
+    void useRunningAverage(int replica, FlatArray& model) const;
     void useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
                                std::vector<FlatArray>& models) const;
 

@@ -41,7 +41,12 @@ Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::uni
       exchangeRandom(scenario.seed, RandomPurpose::exchange, std::uint32_t(number)),
       rejoinRandom(scenario.seed, RandomPurpose::scheduler, std::uint32_t(number)),
       corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | kCorruptionStreamFlag)
-{}
+{
+    const bool isProxy = x.empty();
+    if (scenario.usesRunningAverage() && !isProxy) {
+        average.emplace(scenario.workers.count);
+    }
+}
 
 void Replica::serialize(Archive& archive)
 {
@@ -80,6 +85,9 @@ void Replica::serialize(Archive& archive)
     archive(steps);
     archive.anyNumber(newestLoss);
     archive(statistics);
+    if (average) {
+        archive(*average);
+    }
 }
 
 }  // namespace gossip

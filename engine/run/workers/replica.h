@@ -80,6 +80,8 @@ struct alignas(64) Replica {
     FlatArray x GOSSIP_GUARDED_BY(mutex);   ///< The parameters.
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
     const std::unique_ptr<Protocol> protocol GOSSIP_PT_GUARDED_BY(mutex);
+    /// Unset for a proxy, and unless the scenario asks for it.
+    std::optional<RunningAverage> average GOSSIP_GUARDED_BY(mutex);
     /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
     /// must not be modified until the step has ended.
     std::span<const float> gradientPoint;

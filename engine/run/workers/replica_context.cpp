@@ -86,6 +86,12 @@ std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
     return bytes;
 }
 
+RunningAverage* ReplicaContext::runningAverage()
+{
+    m_replica.mutex.assertHeld();
+    return m_replica.average ? &*m_replica.average : nullptr;
+}
+
 bool ReplicaContext::canReach(int replica) const
 {
     requireReplica(replica);

@@ -26,6 +26,7 @@ public:
 
     void setGradientPoint(std::span<const float> point, std::span<const float> shift, float factor) override;
     [[nodiscard]] WorkerOptimizer* optimizer() override { return dynamic_cast<WorkerOptimizer*>(m_replica.work.get()); }
+    [[nodiscard]] RunningAverage* runningAverage() override;
     [[nodiscard]] bool canReach(int replica) const override;
     [[nodiscard]] double pushFactor() const override { return m_shared.pushFactor; }
     [[nodiscard]] bool linkIsFree(std::size_t receivers) const override;

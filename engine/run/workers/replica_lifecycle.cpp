@@ -424,6 +424,9 @@ void ReplicaLifecycle::restoreState(Replica& worker, RoutedMessage& message, Rep
     m_progress.onRestart(worker.id, message.from);
     worker.state = ReplicaState::running;
     std::ranges::copy(message.values(), worker.x.begin());
+    if (worker.average) {
+        worker.average->clear();
+    }
     worker.protocol->handle(context, {.kind = Notice::rejoined, .message = &message, .weight = message.weight});
     finishRejoin(worker, context, m_shared.scenarioId(message.from));
 }

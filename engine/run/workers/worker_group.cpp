@@ -118,6 +118,11 @@ void WorkerGroup::completeStep(Replica& worker, float loss, ReplicaContext& cont
     m_shared.lastProgressS.store(context.nowS(), std::memory_order_relaxed);
     Protocol& protocol = *worker.protocol;
     context.callAndReportMix([&] { protocol.afterStep(context); });
+    // Some protocols take the optimizer's update back in afterStep(), so x is the worker's model only now.
+    if (worker.average && !protocol.hasSharedModel()) {
+        const double exchangeRate = protocol.state().probability.value_or(m_shared.exchangeRate);
+        worker.average->addOwnModel(worker.x, exchangeRate);
+    }
     if (!worker.suspended) {
         m_shared.listener.onActivity({worker.id, context.nowS(), true});
     }

@@ -202,6 +202,11 @@ void addTrainingKeys(const Rows& rows)
                    "Balanced weights make rare classes, such as defects among many good parts, count as much in the "
                    "loss as frequent ones. A scenario file can also set weights by class name: {\"scratch\": 5}."))
         .labels({{"none", GOSSIP_TEXT("none")}, {"balanced", GOSSIP_TEXT("balanced")}});
+    rows.flag("training.running_average", GOSSIP_MEMBER(training.runningAverage))
+        .texts(GOSSIP_TEXT("Running average"),
+               GOSSIP_TEXT("Each worker is tested and exported as the average of the recent models that it has seen, "
+                           "which changes neither training nor traffic."))
+        .perProtocol();
     addAugmentationKeys(rows);
     addScheduleKeys(rows);
 }

@@ -4,7 +4,10 @@
 #include "engine/compare/search/search.h"
 #include "engine/report/comparison_report.h"
 #include "engine/run/folder/predictions.h"
+#include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
+
+#include <nlohmann/json.hpp>
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -25,6 +28,8 @@ class TestSearch : public QObject {
 private Q_SLOTS:
     void eachPointGetsItsOwnBestValues();
     void theLeastTrafficAtAboutTheBestTimeIsRecommended();
+    void eachProtocolGetsTheRunningAverageIfItHelps();
+    void aSearchOfVersion3KeepsItsRuns();
     void theRangeWidensAtBothEnds();
     void tuningNeverSeesTheSeedsOfTheResults();
     void hopelessRunsAreCutOffAndHopelessPointsLeftOut();
@@ -211,6 +216,31 @@ void TestSearch::theLeastTrafficAtAboutTheBestTimeIsRecommended()
         QCOMPARE(marker.isRinged, isTenPercent);
         QCOMPARE(marker.label.str() == "p = 10 %", isTenPercent);
     }
+}
+
+void TestSearch::eachProtocolGetsTheRunningAverageIfItHelps()
+{
+    const World world = [](const Trial& run) {
+        const bool suitsIt = *run.tuned.runningAverage == (run.protocol == "allreduce");
+        return Fate{.timeS = (suitsIt ? 10.0 : 12.0) * penalty(run.tuned.learningRate, 0.4)};
+    };
+    for (const char* start : {"training.running_average=false", "training.running_average=true"}) {
+        const InventedComparison search(searchOf({"gosgd", "allreduce"}, {start}), world);
+        for (const VariantResult& variant : search.result().variants) {
+            const Scenario run = *trialScenario(search.outcome.plan, variant.firstRun);
+            QCOMPARE(run.training.runningAverage, run.protocol.id == "allreduce");
+            QCOMPARE(variant.timeToTargetS->mean, 10.0);
+        }
+    }
+}
+
+void TestSearch::aSearchOfVersion3KeepsItsRuns()
+{
+    const std::string stored = storedPlanJson(*planComparison(searchOf({"gosgd"})), "/nowhere");
+    QVERIFY(planOf(stored).runs.front().tuned.runningAverage.has_value());
+    nlohmann::json older = nlohmann::json::parse(stored);
+    QCOMPARE(older.erase("tune_running_average"), std::size_t(1));
+    QVERIFY(!planOf(older.dump()).runs.front().tuned.runningAverage);
 }
 
 void TestSearch::theRangeWidensAtBothEnds()

@@ -22,7 +22,6 @@ private Q_SLOTS:
     void theUnchangedRuleIsGoSgdAtTheScenariosProbability();
     void aTieNamesAClearDifferenceInTraffic();
     void aVariantOutsideTheBudgetStillHasAResult();
-    void theAveragedModelGetsItsOwnTime();
     void aStoppedRunHasNotMissedTheTarget();
     void goSgdAndTheUnchangedRuleTieInEveryExample_data();
     void goSgdAndTheUnchangedRuleTieInEveryExample();
@@ -117,19 +116,6 @@ void TestVerdicts::aVariantOutsideTheBudgetStillHasAResult()
     QVERIFY(says(result.verdict, "of traffic — GoSGD has no rival under this condition"));
 }
 
-void TestVerdicts::theAveragedModelGetsItsOwnTime()
-{
-    const ScenarioDocument rarelyMixing =
-        documentFrom(kDigits, {"dataset.partition.kind=labels", "dataset.partition.labels_per_worker=3",
-                               "protocol.probability=0.1", "evaluation.goal=0.6", "stop.seconds=8"});
-    const ComparisonResult result =
-        compared({.scenario = rarelyMixing, .protocols = {"gosgd", "allreduce"}, .seeds = {1, 2, 3}});
-    const VariantResult& allReduce = result.variants[1];
-    QCOMPARE(allReduce.averagedTimeToTargetS->mean, allReduce.timeToTargetS->mean);
-    QCOMPARE(result.notes.size(), std::size_t(1));
-    QVERIFY(says(result.notes.front(), "^The averaged model reaches 60 % before .*: [0-9.]+ s for GoSGD.$"));
-}
-
 void TestVerdicts::aStoppedRunHasNotMissedTheTarget()
 {
     const Scenario scenario = scenarioFrom(kDigits, {"evaluation.goal=0.999"});
@@ -184,7 +170,8 @@ std::vector<double> courseOf(const Scenario& scenario, const DatasetPtr& data)
 void TestVerdicts::goSgdAndTheUnchangedRuleTieInEveryExample()
 {
     QFETCH(QString, file);
-    const ScenarioDocument example = exampleWith(file, "gosgd");
+    // A rule sees a model up to one step later, so test_running_average compares the two with the average.
+    const ScenarioDocument example = *exampleWith(file, "gosgd").with({"training.running_average=false"});
     const Result<DatasetPtr> data = load(example.scenario());
     if (!data) {
         QSKIP("The dataset of this example is not installed.");

@@ -7,10 +7,10 @@
 #include "engine/lessons/demo.h"
 #include "engine/report/demo_report.h"
 #include "engine/run/run.h"
-#include "engine/scenario/parser.h"
+#include "engine/scenario/fields.h"
+#include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
 
-#include <QFile>
 #include <QTest>
 
 #include <algorithm>
@@ -25,11 +25,7 @@ class TestDemoStory : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios/%1.json").arg(kDemoScenario));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        const auto scenario = ScenarioDocument::parse(file.readAll().toStdString(), {"clock=simulated"});
-        QVERIFY(scenario);
-        m_scenario = *scenario;
+        m_scenario = bundled(kDemoScenario);
         const auto data = datasets::load(m_scenario.scenario().dataset);
         QVERIFY(data);
         m_data = *data;
@@ -88,20 +84,35 @@ private Q_SLOTS:
         QVERIFY(says(0.39, 0.0, "did not help") && says(0.6, 0.0, "did not help"));
     }
 
-    /// The last scenes say that loss slows all-reduce more than Local SGD and update gossip, and that nobody wins
-    /// without it.
-    void theMeasuredRacesSupportTheLastScenes()
+    void theDemoAndTheFirstExampleTrainAlike()
     {
-        const auto races = readDemoRaces(m_scenario);
-        QVERIFY(races);
-        QCOMPARE(races->withLoss.allReduce.winner, races->withLoss.gossip.protocol);
-        QVERIFY(races->withoutLoss.allReduce.winner.empty() && races->withoutLoss.localSgd.winner.empty());
-        QVERIFY(races->withoutLoss.allReduce.timeToTargetS() < races->withoutLoss.gossip.timeToTargetS());
-        const auto delayS = [&races](auto racer) {
-            return (races->withLoss.*racer).timeToTargetS() - (races->withoutLoss.*racer).timeToTargetS();
+        const Scenario example = bundled("lab-factories").scenario();
+        const Scenario demo = scenarioOf(DemoRun::together, 1).scenario();
+        for (const char* key : {"protocol.id", "protocol.probability", "training.learning_rate", "training.batch",
+                                "training.running_average", "model.layers"}) {
+            QCOMPARE(fieldValue(demo, key), fieldValue(example, key));
+        }
+        QVERIFY(demo.training.runningAverage);
+        QCOMPARE(readDemoRaces(m_scenario)->withLoss.gossip.protocol, example.protocol.id);
+    }
+
+    void theLimitOnSpeedFollowsTheRaces()
+    {
+        DemoRaces races = *readDemoRaces(m_scenario);
+        const auto lastLimit = [&races] {
+            const report::Section cons = report::gossipProsAndCons(races).back();
+            return QString::fromStdString(std::get<report::Paragraph>(cons.blocks.back()).sentences.back().str());
         };
-        QVERIFY(delayS(&MeasuredRaces::allReduce) > delayS(&MeasuredRaces::localSgd));
-        QVERIFY(delayS(&MeasuredRaces::allReduce) > delayS(&MeasuredRaces::gossip));
+        for (MeasuredRaces* each : {&races.withLoss, &races.withoutLoss}) {
+            each->allReduce.winner = each->localSgd.winner = "gosgd";
+        }
+        QVERIFY(!lastLimit().contains("needed"));
+        races.withoutLoss.allReduce.winner = "allreduce";
+        races.withoutLoss.allReduce.curve = {{1.2, 0.9}};
+        QVERIFY(lastLimit().contains("0 % packet loss, All-reduce needed 1.2 s"));
+        races.withLoss.localSgd.winner = "";
+        races.withLoss.localSgd.curve = {{2.0, 0.9}};
+        QVERIFY(lastLimit().contains("0.7 % packet loss, Local SGD needed 2.0 s"));
     }
 
     void theChartAgreesWithTheHeadline()
@@ -128,7 +139,7 @@ private Q_SLOTS:
             return std::ranges::count_if(report::measuredRacesFigure(races).lines, isBound);
         };
         QCOMPARE(lowerBounds(), 0);
-        --races.goSgd.reached;
+        --races.updateGossip.reached;
         QCOMPARE(lowerBounds(), 1);
     }
 
@@ -140,11 +151,14 @@ private Q_SLOTS:
             races.localSgd.winner = againstLocalSgd;
             return report::raceHeadline(races).str().ends_with(ending);
         };
-        QVERIFY(says("update-gossip", "update-gossip", "beats All-reduce and Local SGD."));
-        QVERIFY(says("update-gossip", "", "beats All-reduce but not Local SGD."));
-        QVERIFY(says("", "update-gossip", "beats Local SGD but not All-reduce."));
+        QVERIFY(says("gosgd", "gosgd", "beats All-reduce and Local SGD."));
+        QVERIFY(says("gosgd", "", "beats All-reduce but not Local SGD."));
+        QVERIFY(says("", "gosgd", "beats Local SGD but not All-reduce."));
         QVERIFY(says("", "", "does not beat All-reduce or Local SGD."));
-        QVERIFY(says("allreduce", "update-gossip", "loses to All-reduce."));
+        QVERIFY(says("allreduce", "gosgd", "beats Local SGD but loses to All-reduce."));
+        QVERIFY(says("", "local-sgd", "ties with All-reduce and loses to Local SGD."));
+        QVERIFY(says("allreduce", "local-sgd", "loses to All-reduce and Local SGD."));
+        QVERIFY(report::raceHeadline(races).str().starts_with("With 150 ms of latency and 0.7 % packet loss"));
     }
 
     void theRivalSurvivesACutAsWellAsGossip()
@@ -161,6 +175,12 @@ private Q_SLOTS:
     }
 
 private:
+    [[nodiscard]] static ScenarioDocument bundled(const std::string& name)
+    {
+        const QByteArray json = test::contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/" + name + ".json");
+        return test::documentFrom(json.toStdString(), {"clock=simulated"});
+    }
+
     [[nodiscard]] ScenarioDocument scenarioOf(DemoRun run, int seed) const
     {
         return *demoScenario(m_scenario, run)->with({"seed=" + std::to_string(seed)});

@@ -225,6 +225,43 @@ private Q_SLOTS:
         }
     }
 
+    /// The running averages of these workers are several times closer to each other than the models that train.
+    void theObserverTestsRunningAveragesButMeasuresTheLatestModels()
+    {
+        struct Means {
+            double accuracy = 0.0;
+            double divergence = 0.0;
+        };
+        const auto meansWith = [](const std::string& average) {
+            PcRig rig;
+            rig.lead("A");
+            rig.join("B");
+            const std::unique_ptr<Run> run =
+                startOn(rig, endless({"workload=training", "dataset.id=digits", "dataset.partition.kind=labels",
+                                      "dataset.partition.labels_per_worker=3", "protocol.probability=0.1",
+                                      "stop.steps=2000", "training.running_average=" + average}));
+            run->wait();
+            RunUpdate update;
+            run->drain(update);
+            std::vector<Record>& records = update.delta.records;
+            std::erase_if(records, [](const Record& each) {
+                return each.metrics.steps < 1000 || !each.metrics.testAccuracy || !each.metrics.consensusDistance;
+            });
+            Means means;
+            for (const Record& each : records) {
+                means.accuracy += *each.metrics.testAccuracy / double(records.size());
+                means.divergence += *each.metrics.consensusDistance / double(records.size());
+            }
+            return means;
+        };
+        const Means plain = meansWith("false");
+        const Means averaging = meansWith("true");
+        qInfo("accuracy %.2f and %.2f, divergence %.3g and %.3g", plain.accuracy, averaging.accuracy, plain.divergence,
+              averaging.divergence);
+        QVERIFY(averaging.accuracy > plain.accuracy);
+        QVERIFY(averaging.divergence > 0.4 * plain.divergence);
+    }
+
     /// The insider is the leader, so that it can take cuts, and has the workers 2 and 3.
     void aPushFromBeyondACutIsNotCountedBeforeIt()
     {

@@ -71,6 +71,11 @@ struct Rig {
         (*item)->trigger();
     }
 
+    void useInLab(const std::string& protocol)
+    {
+        lab.load(*lab.settings().document().with({"protocol.id=" + protocol}));
+    }
+
     void uncheck(const QStringList& names) const
     {
         for (const QString& name : names) {
@@ -119,6 +124,7 @@ private Q_SLOTS:
     void aRepeatedRaceEndsAtTheTargetAndItsChartAgrees();
     void runsGoOnIfTheyHaveFaults();
     void aSelectedPointIsTriedInTheLab();
+    void theProtocolOfTheLabIsAlwaysCompared();
     void aMistakeInTheFormIsExplained();
     void theFormAndTheResultSurviveARebuild();
     void aStoppedComparisonIsResumedFromItsFolder();
@@ -138,7 +144,7 @@ void TestComparePage::everyQuestionCanBeAskedOfEveryExample()
         for (const CompareForm::Question question : {luck, recommendation, whatIf}) {
             CompareForm form;
             form.question = question;
-            form.rival = exampleRival(example);
+            form.rival = exampleRival(example.scenario());
             if (form.rival.empty()) {  // The page then chooses one.
                 form.rival = "allreduce";
             }
@@ -146,6 +152,7 @@ void TestComparePage::everyQuestionCanBeAskedOfEveryExample()
             const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, example));
             QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
             QCOMPARE(int(plan->protocols.size()), question == luck ? 2 : 4);
+            QCOMPARE(plan->protocols.front(), example.scenario().protocol.id);
             QCOMPARE(plan->searches, question == recommendation);
             QCOMPARE(plan->firstScenario.workers.count == 2, question == whatIf);
             QCOMPARE(plan->seeds.size(), std::size_t(10));
@@ -263,6 +270,7 @@ void TestComparePage::aSelectedPointIsTriedInTheLab()
     const QSignalSpy switches(rig.page.get(), &ComparePage::labRequested);
     const QSignalSpy loads(rig.page.get(), &ComparePage::experimentRequested);
     user::click(*rig.page, "What should we use?");
+    rig.useInLab("local-sgd");
     rig.uncheck({"GoSGD", "Update gossip", "All-reduce SGD"});
     QVERIFY(rig.compare());
     QVERIFY(rig.figure().markers.size() > 1);
@@ -283,6 +291,23 @@ void TestComparePage::aSelectedPointIsTriedInTheLab()
     QCOMPARE(rig.lab.settings().setField("network.latency_ms", "77"), QString());
     user::click(*rig.page, "Try in the Lab");
     QCOMPARE(loads.size(), 1);
+}
+
+void TestComparePage::theProtocolOfTheLabIsAlwaysCompared()
+{
+    Rig rig;
+    user::click(*rig.page, "What should we use?");
+    rig.uncheck({"Update gossip", "Local SGD", "All-reduce SGD"});
+    const auto compared = [&rig] {
+        return comparisonRequest(rig.session.form(), rig.lab.settings().document())->protocols;
+    };
+    QCOMPARE(compared(), std::vector<std::string>{"gosgd"});
+    QVERIFY(!user::control<QAbstractButton>(*rig.page, "GoSGD").isEnabled());
+    rig.useInLab("gosgd-rr");
+    QCOMPARE(compared(), (std::vector<std::string>{"gosgd-rr", "gosgd"}));
+    QVERIFY(user::control<QAbstractButton>(*rig.page, "Round-robin GoSGD").isChecked());
+    rig.useInLab("local-sgd");
+    QCOMPARE(compared(), (std::vector<std::string>{"local-sgd", "gosgd"}));
 }
 
 void TestComparePage::aMistakeInTheFormIsExplained()
@@ -385,6 +410,7 @@ void TestComparePage::anySettingGoesOnTheHorizontalAxis()
 {
     Rig rig;
     user::click(*rig.page, "What if … changes?");
+    rig.useInLab("local-sgd");
     rig.uncheck({"GoSGD", "Update gossip"});
     QCOMPARE(user::control<QComboBox>(*rig.page, "Setting").findText("Gossip probability"), -1);
     for (const char* setting : {"Packet loss", "Jitter"}) {
@@ -407,6 +433,7 @@ void TestComparePage::aLargerModelNeedsItsStepTime()
     Rig rig;
     QCOMPARE(rig.lab.settings().setField("network.bandwidth_mbps", "1000"), QString());
     user::click(*rig.page, "What if … changes?");
+    rig.useInLab("allreduce");
     rig.uncheck({"GoSGD", "Update gossip", "Local SGD"});
     user::choose(*rig.page, "Setting", "Model size");
     user::click(*rig.page, "Start");

@@ -83,6 +83,9 @@ private Q_SLOTS:
                    shows(engineText(report::raceWinCounts(measured)));
         };
         user::click(page, "Next (Space)");
+        QVERIFY(shows("Ordinary PCs, one per factory"));
+        user::click(page, "Next (Space)");
+        QVERIFY(shows("Nobody waits for a cut link") && shows("You do not trust") && !shows("slowed for viewing"));
         QVERIFY(!user::control<QAbstractButton>(page, "Next (Space)").isEnabled());
         user::click(page, "Race it against other methods");
         demo.shownLab().control().setPace(5.0);
@@ -105,8 +108,6 @@ private Q_SLOTS:
         QVERIFY(shows("Together, the factories find") && shows("slowed for viewing"));
         QVERIFY(shows(byteCountText(lab.history().selected()->summary->final.metrics.bytesSent)));
         QVERIFY(!shows("You do not trust"));
-        user::click(page, "When gossip does not help");
-        QVERIFY(shows("You do not trust") && !shows("Together, the factories find"));
         QSignalSpy saved(&demo, &DemoSession::handoutFinished);
         demo.saveHandout(folder.filePath("missing/handout.pdf"));
         QVERIFY(saved.wait(kPatienceMs) && shows("Cannot write"));

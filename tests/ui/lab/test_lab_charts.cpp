@@ -114,6 +114,24 @@ private Q_SLOTS:
     }
     void cleanup() { m_rig.reset(); }
 
+    void oneSwitchDrawsTheLatestModelsThatTheAverageHides()
+    {
+        const LabRunPtr plain = m_rig->runToTheEnd();
+        QVERIFY(user::findIn<QAbstractButton>(*m_rig->page, "Latest models") == nullptr);
+        QVERIFY(!curveOf(accuracy(), "averaged model").empty());
+
+        m_rig->load({"training.running_average=true"});
+        m_rig->runToTheEnd();
+        QVERIFY(curveOf(accuracy(), "latest models").empty() && curveOf(accuracy(), "averaged model").empty());
+        m_rig->restart();
+        user::click(*m_rig->page, "Latest models");
+        const std::vector<report::Point> latest = curveOf(accuracy(), "latest models");
+        QCOMPARE(latest.size(), plain->curves().score.size());
+        for (std::size_t i = 0; i < latest.size(); ++i) {
+            QVERIFY(std::abs(latest[i].y - plain->curves().score.at(i).y()) < 1e-3);
+        }
+    }
+
     void theWheelZoomsDraggingPansAndOneClickResets()
     {
         m_rig->runToTheEnd();

@@ -183,23 +183,36 @@ private Q_SLOTS:
         QCOMPARE(runs().count(), 2);
     }
 
-    void aMuchBetterExportedModelIsMentioned()
+    void theFirstExampleIsAnsweredWithYesOnlyIfEveryFactoryHasLearned()
     {
-        const auto sentenceWith = [](double averaged) {
+        const auto endedRun = [](const char* protocol, double mean, double weakest) {
+            auto run = std::make_unique<LabRun>();
+            run->scenario = bundledScenario("lab-factories")->scenario();
+            run->scenario.protocol.id = protocol;
+            run->scenario.evaluation.metric = Metric::accuracy;
+            Summary& summary = run->summary.emplace();
+            summary.outcome = RunState::finished;
+            summary.final.metrics = {.workersAlive = 3};
+            summary.final.metrics.testAccuracy = mean;
+            summary.final.metrics.workerAccuracyMin = weakest;
             RunUpdate update;
-            Record& record = update.delta.records.emplace_back();
-            record.metrics.testAccuracy = 0.76;
-            record.metrics.averagedAccuracy = averaged;
-            LabRun run;
-            run.scenario = bundledScenario("playground")->scenario();
-            run.scenario.evaluation.metric = Metric::accuracy;
-            run.add(update);
-            run.summary.emplace().final = record;
-            run.summary->outcome = RunState::finished;
-            return RunTexts::state(run) + RunTexts::notes(run).join(u' ');
+            update.delta.records = {summary.final, summary.final};
+            run->add(update);
+            if (mean >= 0.9) {
+                summary.timeToTargetS = 0.0;
+                summary.bytesToTarget = 0;
+            }
+            return run;
         };
-        QVERIFY(sentenceWith(0.96).contains("76.0 %") && sentenceWith(0.96).contains("96.0 %"));
-        QVERIFY(!sentenceWith(0.77).contains("export"));
+        const auto saysYes = [&](double weakest, const char* rival, double ofRival) {
+            const QString answer =
+                RunTexts::raceResult(*endedRun("gosgd", 0.95, weakest), *endedRun(rival, ofRival, ofRival));
+            return answer.startsWith("Yes");
+        };
+        QVERIFY(saysYes(0.92, "isolated", 0.5));
+        QVERIFY(!saysYes(0.85, "isolated", 0.5));
+        QVERIFY(!saysYes(0.92, "isolated", 0.95));
+        QVERIFY(!saysYes(0.92, "allreduce", 0.5));
     }
 
     void aSliderActsAtOnceIsMarkedAndStays()

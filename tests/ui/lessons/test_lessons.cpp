@@ -91,10 +91,7 @@ struct LessonRig {
 
     void begin(const std::string& id) { session.begin(*findLesson(id)); }
     void click(const QString& name) const { user::click(*page, name); }
-    [[nodiscard]] bool shows(const QString& text) const
-    {
-        return user::visibleText(*page).replace(QChar::Nbsp, u' ').contains(text);
-    }
+    [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*page).contains(text); }
     [[nodiscard]] bool isEnabled(const QString& name) const
     {
         return user::control<QAbstractButton>(*page, name).isEnabled();
@@ -220,7 +217,7 @@ void TestLessons::aStudentGoesThroughALesson()
     rig.click("Less");
     QVERIFY(rig.runToEnd());
     QVERIFY(rig.shows("Your prediction was correct. Over 20 seeds: median 20 %, range 10 % to 30 %."));
-    QVERIFY(user::visibleText(*rig.strip).contains("\u00A0% is left."));
+    QVERIFY(user::visibleText(*rig.strip).contains(" % is left."));
     QVERIFY(!rig.isEnabled("More"));
     const QString onRing = QString::fromStdString(formatLessonValue("differences_left", *rig.session.measured()));
 
@@ -565,7 +562,7 @@ void TestLessons::aScoreJustBelowTheTargetIsNotShownAsIt()
     const double score = rig.session.progress().metrics->at("accuracy_mean");
     QCOMPARE(rig.lab.settings().setField("evaluation.goal", QString::number(score + 0.003).toStdString()), QString());
     QVERIFY(rig.runToEnd());
-    QTRY_VERIFY_WITH_TIMEOUT(rig.shows(percentText(score, 1).replace(QChar::Nbsp, u' ')), user::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows(percentText(score, 1)), user::kPatienceMs);
 }
 
 void TestLessons::secondsAreJapaneseInJapanese()

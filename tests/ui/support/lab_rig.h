@@ -145,7 +145,7 @@ public:
         names.sort();
         return names;
     }
-    [[nodiscard]] QString text() const { return user::visibleText(*page).replace(QChar::Nbsp, u' '); }
+    [[nodiscard]] QString text() const { return user::visibleText(*page); }
     [[nodiscard]] QString path(const QString& name) const { return m_folder.filePath(name); }
 
     QStringList failures;  ///< What the page has reported.

@@ -88,7 +88,7 @@ inline QString visibleText(const QWidget& parent)
                                                          : label->text());
         }
     }
-    return texts.join(u'\n');
+    return texts.join(u'\n').replace(QChar::Nbsp, u' ');
 }
 
 }  // namespace gossip::ui::user

@@ -268,6 +268,16 @@ bool ChartContents::showsDetails() const
     return isSelectedRunDrawn() && isAlone && !m_view.showsEachWorker;
 }
 
+bool ChartContents::showsAveragedModel() const
+{
+    if (!showsDetails() || !m_selected->opponent.expired()) {
+        return false;
+    }
+    // Running averages are close to the averaged model already.
+    const Scenario& scenario = m_selected->scenario;
+    return effectiveWorkerCount(scenario) > 1 && !scenario.usesRunningAverage();
+}
+
 void ChartContents::addRuns(report::LineFigure& figure, const CurveSelector& curve, double frontWidth) const
 {
     if (m_view.showsEachWorker) {
@@ -301,6 +311,15 @@ void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) co
     if (picked && workers.contains(*picked)) {
         const report::Line style = solidCurveStyle(report::ColorRole::ink, kSmallChartCurveWidth, titleOf(*picked));
         add(figure, *m_selected, workers.at(*picked).*curve, style);
+    }
+}
+
+/// Adds a thin dashed curve in the color of each run. That of the selected run names them all.
+void ChartContents::addLatestModels(report::LineFigure& figure) const
+{
+    for (const LabRunPtr& run : m_drawn) {
+        const QString name = run == m_selected ? tr("latest models") : QString();
+        add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, name));
     }
 }
 
@@ -349,7 +368,10 @@ report::LineFigure ChartContents::scores() const
     if (target > 0.0 && !m_drawn.empty()) {
         figure.targetLine = {{}, 100.0 * target};
     }
-    if (showsDetails() && effectiveWorkerCount(m_selected->scenario) > 1 && m_selected->opponent.expired()) {
+    if (m_view.showsLatestModels) {
+        addLatestModels(figure);
+    }
+    if (showsAveragedModel()) {
         const bool hasServer = m_selected->latest().status.server.has_value();
         const QString name = hasServer ? tr("server’s model") : tr("averaged model");
         add(figure, *m_selected, m_selected->curves().averagedScore,

@@ -19,7 +19,8 @@ struct ChartView {
     enum class Against { time, epochs, traffic };  ///< What the horizontal axis measures.
     Against against = Against::time;
     ChartZoom zoom;
-    bool showsEachWorker = false;  ///< If true, the workers of the selected run take the place of the runs.
+    bool showsEachWorker = false;    ///< If true, the workers of the selected run take the place of the runs.
+    bool showsLatestModels = false;  ///< If true, a run with running averages also shows the models that they hide.
 };
 
 /// Decides what the Lab's charts show: each checked run in its color, with the selected one in front, and the worker
@@ -36,7 +37,7 @@ public:
     [[nodiscard]] report::LineFigure messages(std::uint64_t budget) const;  ///< Of the selected run only.
     /// Returns one labeled line per run for a metric of lessonTimeSeriesAt(), and the formula for the selected run.
     [[nodiscard]] report::LineFigure timeSeries(report::Axis::Scale scale, const std::string& metric) const;
-    /// Returns true if the selected run is drawn alone, and so with its averaged model and its test loss.
+    /// Returns true if the selected run is drawn alone, and so with further curves such as its test loss.
     [[nodiscard]] bool showsDetails() const;
 
     /// Returns when \p run came to \p x on the horizontal axis, or infinity if it has not got there.
@@ -59,9 +60,11 @@ private:
     [[nodiscard]] QString nameOf(const LabRun& run) const;
     [[nodiscard]] report::Line styleOf(const LabRunPtr& run, double frontWidth) const;
     [[nodiscard]] bool isSelectedRunDrawn() const;
+    [[nodiscard]] bool showsAveragedModel() const;
     void add(report::LineFigure& figure, const LabRun& run, const SeriesBuffer& curve, const report::Line& style) const;
     void addRuns(report::LineFigure& figure, const CurveSelector& curve, double frontWidth) const;
     void addWorkers(report::LineFigure& figure, WorkerCurve curve) const;
+    void addLatestModels(report::LineFigure& figure) const;
     void addWorkerRange(report::LineFigure& figure) const;
 
     const LabSession& m_lab;

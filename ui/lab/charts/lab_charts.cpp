@@ -108,6 +108,7 @@ LabCharts::LabCharts(LabSession& lab, QWidget* parent)
       m_lowerRow(new QWidget),
       m_tools(new QWidget),
       m_eachWorker(new QCheckBox(tr("Each worker"))),
+      m_latestModels(new QCheckBox(tr("Latest models"))),
       m_againstLabel(new QLabel(tr("Against"))),
       m_against(new QComboBox),
       m_pickedWorker(makeChartLink({})),
@@ -163,6 +164,8 @@ LabCharts::Panel LabCharts::makePanel(const QString& name, const QString& help)
 void LabCharts::makeTools()
 {
     m_eachWorker->setToolTip(tr("Draw the workers of the selected run one by one"));
+    m_latestModels->setToolTip(tr("Each worker uses a running average of the models that it has seen. This also draws "
+                                  "the latest models, which go on training."));
     m_pickedWorker->setToolTip(tr("Stop drawing this worker"));
     setRole(m_againstLabel, "muted");
     m_against->setAccessibleName(m_againstLabel->text());
@@ -173,12 +176,16 @@ void LabCharts::makeTools()
     auto* row = new QHBoxLayout(m_tools);
     row->setContentsMargins({});
     row->addStretch();
-    for (QWidget* tool :
-         std::initializer_list<QWidget*>{m_allCharts, m_pickedWorker, m_eachWorker, m_againstLabel, m_against}) {
+    for (QWidget* tool : std::initializer_list<QWidget*>{m_allCharts, m_pickedWorker, m_latestModels, m_eachWorker,
+                                                         m_againstLabel, m_against}) {
         row->addWidget(tool);
     }
     connect(m_eachWorker, &QCheckBox::toggled, this, [this](bool isOn) {
         m_view.showsEachWorker = isOn;
+        refresh();
+    });
+    connect(m_latestModels, &QCheckBox::toggled, this, [this](bool isOn) {
+        m_view.showsLatestModels = isOn;
         refresh();
     });
     connect(m_against, &QComboBox::currentIndexChanged, this, [this] {
@@ -297,6 +304,8 @@ void LabCharts::refreshTools()
     m_pickedWorker->setVisible(picked && m_lab.history().selected());
     m_pickedWorker->setText(picked ? workerTitle(scenario, *picked) + QStringLiteral(" ×") : QString());
     m_eachWorker->setEnabled(m_lab.history().selected() != nullptr);
+    const auto hasLatestModels = [](const LabRunPtr& run) { return run->curves().latestScore.size() > 0; };
+    m_latestModels->setVisible(std::ranges::any_of(m_lab.drawnRuns(), hasLatestModels));
     m_allCharts->setVisible(hasEnlargedChart());
 }
 

@@ -84,6 +84,7 @@ private:
     QWidget* m_lowerRow;
     QWidget* m_tools;
     QCheckBox* m_eachWorker;
+    QCheckBox* m_latestModels;
     QLabel* m_againstLabel;
     QComboBox* m_against;
     QPushButton* m_pickedWorker;

@@ -47,6 +47,7 @@ DemoView viewOfScene(DemoScene scene)
     case DemoScene::problem:
         return kProblemView;
     case DemoScene::result:
+    case DemoScene::why:
         return kResultView;
     default:
         return kRunView;
@@ -172,7 +173,6 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
     column->addLayout(makeFooter());
 
     addShortcuts();
-    connect(m_result, &DemoResultView::limitsToggled, this, &DemoPage::showScene);
     connect(m_result, &DemoResultView::ownDataRequested, this, &DemoPage::ownDataRequested);
     connect(m_result, &DemoResultView::raceRequested, this, [this] { m_demo.goTo(DemoScene::race); });
     connect(&m_demo, &DemoSession::changed, this, &DemoPage::showScene);
@@ -303,8 +303,8 @@ QLayout* DemoPage::makeFooter()
     connect(m_scenes, &QButtonGroup::idClicked, this, [this](int scene) { m_demo.goTo(DemoScene(scene)); });
     auto* row = new QHBoxLayout;
     row->setSpacing(10);
-    for (const QString& name :
-         {tr("The problem"), tr("Alone"), tr("Together"), tr("Break it"), tr("The result"), tr("Race")}) {
+    for (const QString& name : {tr("The problem"), tr("Alone"), tr("Together"), tr("Break it"), tr("The result"),
+                                tr("Why gossip"), tr("Race")}) {
         const int index = int(m_scenes->buttons().size());
         auto* tab = new QPushButton(QStringLiteral("%1 %2").arg(index + 1).arg(name));
         setRole(tab, "pageTab");
@@ -325,14 +325,13 @@ QLayout* DemoPage::makeFooter()
 void DemoPage::advance(int scenes)
 {
     const int next = int(m_demo.scene()) + scenes;
-    if (next >= 0 && next <= int(DemoScene::result)) {
+    if (next >= 0 && next <= int(DemoScene::why)) {
         m_demo.goTo(DemoScene(next));
     }
 }
 
 void DemoPage::applyTheme()
 {
-    m_headline->setFont(uiFont(32, true));
     m_explanation->setFont(uiFont(19));
     m_liveTitle->setFont(uiFont(18, true));
     m_chartTitle->setFont(uiFont(18, true));
@@ -360,9 +359,10 @@ void DemoPage::showScene()
     m_again->setVisible(scene >= DemoScene::breakIt);
     m_scenes->button(int(scene))->setChecked(true);
     m_back->setEnabled(scene != DemoScene::problem);
-    m_next->setEnabled(scene < DemoScene::result);
+    m_next->setEnabled(scene < DemoScene::why);
 
     const SceneTexts texts = sceneTexts();
+    m_headline->setFont(uiFont(scene == DemoScene::race ? 22 : 32, true));  // That of the race names the network too.
     m_headline->setText(texts.headline);
     m_explanation->setText(texts.explanation);
     m_result->refresh();
@@ -494,8 +494,7 @@ DemoPage::SceneTexts DemoPage::aloneTexts() const
 
 DemoPage::SceneTexts DemoPage::togetherTexts() const
 {
-    const QString explanation =
-        tr("Each tells the others what its model has just learned. This variant is called update gossip.");
+    const QString explanation = engineText(report::howGossipWorks());
     if (const std::optional<DemoOutcome>& outcome = m_demo.outcome(DemoRun::together)) {
         return {tr("With gossip, they take %1 of the defects for good parts.").arg(compactPercentText(outcome->missed)),
                 explanation};
@@ -515,13 +514,12 @@ DemoPage::SceneTexts DemoPage::sceneTexts()
         return togetherTexts();
     case DemoScene::breakIt:
         return {tr("What happens when a link or a PC fails?"), faultSentence()};
+    case DemoScene::why:
+        return {tr("With gossip nobody waits, but it is not always the best choice."), {}};
     case DemoScene::race:
         return {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))};
     case DemoScene::result:
         break;
-    }
-    if (m_result->showsLimits()) {
-        return {engineText(m_demo.limits().title), {}};
     }
     if (const std::optional<report::DemoEnding> ending = m_demo.ending()) {
         return {engineText(ending->headline), engineText(ending->explanation)};

@@ -67,6 +67,7 @@ LabSession& DemoSession::shownLab()
         return lab(DemoRun::broken);
     case Scene::race:
     case Scene::result:
+    case Scene::why:
         break;
     }
     return m_race;

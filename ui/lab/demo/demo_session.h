@@ -18,8 +18,8 @@ namespace gossip::ui {
 class DemoSession : public QObject {
     Q_OBJECT
 public:
-    /// The story ends with the result. The race is for an audience that asks for more.
-    enum class Scene { problem, alone, together, breakIt, result, race };
+    /// The story ends with the reasons for and against gossip. The race is for an audience that asks for more.
+    enum class Scene { problem, alone, together, breakIt, result, why, race };
 
     DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories, DemoRaces races, QObject* parent = nullptr);
 
@@ -38,7 +38,7 @@ public:
     void setLoss(bool hasLoss);  ///< Chooses the network, and starts its typical race.
 
     [[nodiscard]] std::optional<report::DemoEnding> ending() const;  ///< Nullopt until both outcomes are known.
-    [[nodiscard]] report::Section limits() const { return report::gossipLimits(m_races); }
+    [[nodiscard]] std::array<report::Section, 2> prosAndCons() const { return report::gossipProsAndCons(m_races); }
     /// Saves the handout as a PDF, in the background. It requires an ending().
     void saveHandout(const QString& path);
 

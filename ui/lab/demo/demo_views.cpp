@@ -18,6 +18,7 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
+#include <QStackedLayout>
 
 namespace gossip::ui {
 
@@ -41,11 +42,11 @@ QString demoLine(const QString& text, double size, const QColor& color = theme()
         .arg(QString::number(Px(size).rounded()), color.name(), QString::number(weight), text);
 }
 
-QString limitsHtml(const report::Section& limits)
+QString argumentsHtml(const report::Section& arguments, const QColor& titleColor)
 {
-    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 14);
-    QString text;
-    for (const report::Block& block : limits.blocks) {
+    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 12);
+    QString text = demoLine(engineText(arguments.title), 24, titleColor);
+    for (const report::Block& block : arguments.blocks) {
         const std::vector<LocalizedText>& item = std::get<report::Paragraph>(block).sentences;
         text += spacer + demoLine(engineText(item.front()), 22, theme().ink) + demoLine(engineText(item.back()), 19);
     }
@@ -154,9 +155,19 @@ DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
     : QWidget(parent),
       m_demo(demo),
       m_cards(new MissRateCardsView(demo)),
-      m_limits(makeDemoLabel()),
-      m_showLimits(new QPushButton),
+      m_pages(new QStackedLayout),
       m_save(new QPushButton(tr("Save the handout…")))
+{
+    m_pages->addWidget(makeResult());
+    m_pages->addWidget(makeProsAndCons());
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(14);
+    column->addLayout(m_pages, 1);
+    column->addLayout(makeButtons());
+}
+
+QWidget* DemoResultView::makeResult()
 {
     auto* costs = new QHBoxLayout;
     costs->setContentsMargins(28, 0, 0, 16);
@@ -164,14 +175,28 @@ DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
         cost = makeDemoLabel();
         costs->addWidget(cost, 1);
     }
-    m_limits->setContentsMargins(28, 20, 0, 0);
-    auto* column = new QVBoxLayout(this);
+    auto* result = new QWidget;
+    auto* column = new QVBoxLayout(result);
     column->setContentsMargins({});
     column->setSpacing(14);
     column->addWidget(m_cards, 1);
-    column->addWidget(m_limits, 1);
     column->addLayout(costs);
-    column->addLayout(makeButtons());
+    return result;
+}
+
+QWidget* DemoResultView::makeProsAndCons()
+{
+    auto* page = new QWidget;
+    auto* row = new QHBoxLayout(page);
+    row->setContentsMargins({});
+    row->setSpacing(20);
+    for (QLabel*& arguments : m_prosAndCons) {
+        arguments = makeDemoLabel();
+        arguments->setMargin(24);
+        setRole(arguments, "panel");
+        row->addWidget(arguments, 1);
+    }
+    return page;
 }
 
 QLayout* DemoResultView::makeButtons()
@@ -183,12 +208,9 @@ QLayout* DemoResultView::makeButtons()
     saved->setWordWrap(true);
     saved->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setRole(ownData, "primary");
-    setRole(m_showLimits, "link");
     setRole(race, "link");
-    m_showLimits->setCheckable(true);
     connect(ownData, &QPushButton::clicked, this, &DemoResultView::ownDataRequested);
     connect(m_save, &QPushButton::clicked, this, &DemoResultView::saveHandout);
-    connect(m_showLimits, &QPushButton::toggled, this, &DemoResultView::limitsToggled);
     connect(race, &QPushButton::clicked, this, &DemoResultView::raceRequested);
     connect(&m_demo, &DemoSession::handoutFinished, saved, &QLabel::setText);
     auto* row = new QHBoxLayout;
@@ -196,26 +218,16 @@ QLayout* DemoResultView::makeButtons()
     row->addWidget(ownData);
     row->addWidget(m_save);
     row->addWidget(saved, 1);
-    row->addWidget(m_showLimits);
     row->addWidget(race);
     return row;
 }
 
-bool DemoResultView::showsLimits() const
-{
-    return m_showLimits->isChecked();
-}
-
 void DemoResultView::refresh()
 {
-    const report::Section limits = m_demo.limits();
-    m_showLimits->setText(showsLimits() ? tr("Back to the result") : engineText(limits.title));
-    m_limits->setText(limitsHtml(limits));
-    m_limits->setVisible(showsLimits());
-    m_cards->setVisible(!showsLimits());
-    for (QLabel* cost : m_costs) {
-        cost->setVisible(!showsLimits());
-    }
+    m_pages->setCurrentIndex(m_demo.scene() == DemoSession::Scene::why ? 1 : 0);
+    const auto [pros, cons] = m_demo.prosAndCons();
+    m_prosAndCons[0]->setText(argumentsHtml(pros, curveColor(report::ColorRole::gossip)));
+    m_prosAndCons[1]->setText(argumentsHtml(cons, curveColor(report::ColorRole::cut)));
 
     const std::optional<report::DemoEnding> ending = m_demo.ending();
     m_save->setEnabled(ending.has_value());

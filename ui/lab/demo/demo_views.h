@@ -9,6 +9,7 @@
 
 class QLabel;
 class QPushButton;
+class QStackedLayout;
 
 namespace gossip::ui {
 
@@ -30,7 +31,7 @@ private:
     QLabel* m_accuracy;
 };
 
-/// The demo's ending: what gossip has gained and cost, when it does not help, and what to do next.
+/// The demo's ending: what gossip has gained and cost, or in the next scene its pros and cons, and what to do next.
 class DemoResultView : public QWidget {
     Q_OBJECT
 public:
@@ -38,22 +39,22 @@ public:
     explicit DemoResultView(DemoSession& demo, QWidget* parent = nullptr);
 
     void refresh();
-    [[nodiscard]] bool showsLimits() const;
 
 Q_SIGNALS:
-    void limitsToggled();  ///< The view then needs a refresh(), and another headline.
     void ownDataRequested();
     void raceRequested();
 
 private:
+    QWidget* makeResult();
+    QWidget* makeProsAndCons();
     QLayout* makeButtons();
     void saveHandout();
 
     DemoSession& m_demo;
     QWidget* m_cards;
-    QLabel* m_limits;  ///< Takes the place of the cards while m_showLimits is checked.
-    std::array<QLabel*, 3> m_costs = {};
-    QPushButton* m_showLimits;
+    std::array<QLabel*, 4> m_costs = {};
+    std::array<QLabel*, 2> m_prosAndCons = {};
+    QStackedLayout* m_pages;
     QPushButton* m_save;
 };
 

@@ -53,10 +53,10 @@ bool isLabExample(const Scenario& scenario)
                                [&scenario](const LabExample& each) { return scenario.name == each.name; });
 }
 
-std::string exampleRival(const ScenarioDocument& document)
+std::string exampleRival(const Scenario& scenario)
 {
-    const auto example = std::ranges::find_if(
-        kLabExamples, [&document](const LabExample& each) { return document.scenario().name == each.name; });
+    const auto example =
+        std::ranges::find_if(kLabExamples, [&scenario](const LabExample& each) { return scenario.name == each.name; });
     return example == kLabExamples.end() ? "" : example->rival;
 }
 

@@ -19,6 +19,6 @@ std::vector<ScenarioDocument> labExamples();
 bool isLabExample(const Scenario& scenario);
 
 /// Returns the protocol that an example races against, or an empty string if it has none or is no example.
-std::string exampleRival(const ScenarioDocument& document);
+std::string exampleRival(const Scenario& scenario);
 
 }  // namespace gossip::ui

@@ -251,6 +251,7 @@ void LabRun::addScores(const Record& record)
         }
     }
     appendPercent(m_curves.score, row.timeS, scoreOf(row, metric));
+    appendPercent(m_curves.latestScore, row.timeS, row.latestScore);
     appendPercent(m_curves.lowestScore, row.timeS, lowestLocalScore(row, metric));
     appendPercent(m_curves.highestScore, row.timeS, highest);
     const std::optional<double> averaged = record.averagedModelAttainable ? averagedScore(row, metric) : std::nullopt;

@@ -42,6 +42,7 @@ struct LabCurves {
     SeriesBuffer lowestScore;
     SeriesBuffer highestScore;
     SeriesBuffer averagedScore;
+    SeriesBuffer latestScore;  ///< See MetricsRow::latestScore.
     SeriesBuffer trainLoss;
     SeriesBuffer testLoss;
     SeriesBuffer messages;  ///< Sent by all workers so far.

@@ -98,7 +98,7 @@ void LabSession::connectHistory()
 
 void LabSession::load(const ScenarioDocument& experiment)
 {
-    restore({.experiment = experiment, .document = experiment, .rival = exampleRival(experiment)});
+    restore({.experiment = experiment, .document = experiment, .rival = exampleRival(experiment.scenario())});
 }
 
 void LabSession::restore(const LabSettings::State& state)

@@ -12,6 +12,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/fault_text.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
 
 #include <algorithm>
@@ -74,6 +75,20 @@ std::vector<RunMark> withOverlapsJoined(const std::vector<RunMark>& marks)
         }
     }
     return joined;
+}
+
+/// The examples that race against training alone ask whether the workers can learn from each other.
+bool haveAllLearnedFromOthers(const LabRun& together, const LabRun& alone)
+{
+    const std::string& rival = alone.scenario.protocol.id;
+    if (exampleRival(together.scenario) != rival || findProtocol(rival)->exchanges) {
+        return false;
+    }
+    const MetricsRow& end = together.summary->final.metrics;
+    const std::optional<double> weakest = lowestLocalScore(end, together.scenario.evaluation.metric);
+    const bool areAllAtTarget = together.toTarget() && end.workersAlive == together.scenario.workers.count &&
+                                weakest >= together.scenario.effectiveTargetAccuracy();
+    return areAllAtTarget && !alone.toTarget();
 }
 
 }  // namespace
@@ -366,7 +381,10 @@ QString RunTexts::standing(const LabRun& run)
 QString RunTexts::raceResult(const LabRun& first, const LabRun& second)
 {
     if (hasPlainResult(first) && hasPlainResult(second) && !first.latest().isOwnView) {
-        return tr("%1, while %2.").arg(outcomeClause(first), outcomeClause(second));
+        const QString sentence = haveAllLearnedFromOthers(first, second)
+                                     ? tr("Yes, each learned from the others: %1, while %2.")
+                                     : tr("%1, while %2.");
+        return sentence.arg(outcomeClause(first), outcomeClause(second));
     }
     QStringList sentences = {result(first), result(second)};
     sentences.removeAll(QString());
@@ -389,13 +407,9 @@ QStringList RunTexts::notes(const LabRun& run)
     for (const LocalizedText& note : run.notes()) {
         sentences << engineText(note);
     }
-    if (hasPlainResult(run)) {
-        sentences << exportedModel(run);
-        if (run.longestStandstillS() > kNotableStandstillS) {
-            sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
-        }
+    if (hasPlainResult(run) && run.longestStandstillS() > kNotableStandstillS) {
+        sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
     }
-    sentences.removeAll(QString());
     return sentences;
 }
 
@@ -428,16 +442,6 @@ QString RunTexts::result(const LabRun& run)
     }
     const MetricsRow& end = run.summary->final.metrics;
     return tr("%1, the workers ended at %2 after %3.").arg(how, quality, cost(run, {end.timeS, end.bytesSent}));
-}
-
-QString RunTexts::exportedModel(const LabRun& run)
-{
-    constexpr double kLargeDifference = 0.05;
-    const std::optional<double> score = averagedScore(run.summary->final.metrics, run.scenario.evaluation.metric);
-    if (!score || std::abs(*score - *run.quality()) < kLargeDifference) {
-        return {};
-    }
-    return tr("Export model saves a model that gets %1.").arg(percentText(score));
 }
 
 QString RunTexts::state(const LabRun& run)

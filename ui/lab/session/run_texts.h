@@ -76,9 +76,6 @@ private:
     static QString manner(const LabRun& run);  ///< Begins a sentence, as "With GoSGD" or "Alone" does.
     static QString cost(const LabRun& run, const Transfer& used);
     static QString outcomeClause(const LabRun& run);  ///< A part of the sentence of raceResult().
-    /// States the score of the model that Export saves, if it differs much from the workers' own. Otherwise it is
-    /// empty.
-    static QString exportedModel(const LabRun& run);
     static QString outageLabel(const Fault& outage, const LabRun& run);
     static QString packetLoss(double share);
     static QString droppedMessages(double share);

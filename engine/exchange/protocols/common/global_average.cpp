@@ -348,6 +348,7 @@ void GlobalAverage::applyMean(Worker& worker, const Operand& mean)
 void GlobalAverage::finishAverage(Worker& worker)
 {
     applyMean(worker, {m_work, m_learningRate});
+    worker.seeSharedModel();
     m_previous.swap(m_latest);
     m_latest.assign(worker.parameters().begin(), worker.parameters().end());
     m_isNewGroup = false;

@@ -110,6 +110,7 @@ void PairExchange::process(Worker& worker, Message& message)
 
 void PairExchange::replyToOffer(Worker& worker, Message& offered)
 {
+    worker.seePeerModel(offered.rawValues());
     // If two offers cross, only that of the lower-numbered worker is answered.
     const bool isFromPartner = offered.from == m_partner;
     if (isFromPartner && worker.id() < offered.from && mayStillBeAnswered(worker)) {

@@ -48,8 +48,11 @@ void GoSgd::push(Worker& worker, OutgoingMessage outgoing)
     m_probability.spendToken();
 }
 
-void GoSgd::receive(Worker&, Message message)
+void GoSgd::receive(Worker& worker, Message message)
 {
+    if (!message.weight.isZero()) {  // The engine takes the weight from a model that is out of date.
+        worker.seePeerModel(message.rawValues());
+    }
     m_inbox.add(std::move(message));
 }
 

@@ -52,8 +52,9 @@ public:
         }
     }
 
-    void receive(Worker&, Message message) override
+    void receive(Worker& worker, Message message) override
     {
+        worker.seePeerModel(message.rawValues());
         Message& newest = m_inbox.emplace_back(std::move(message));
         if (m_inbox.size() > 1) {
             // The newest message is to make up ½ of the result, of which the whole inbox makes up inboxShare().

@@ -2,6 +2,7 @@
 #include "engine/core/json/json_document.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
+#include "engine/core/vector_ops.h"
 #include "engine/exchange/protocols/registration.h"
 #include "engine/exchange/protocols/rule/lua_errors.h"
 #include "engine/exchange/protocols/rule/rule.h"
@@ -75,6 +76,15 @@ private:
     std::size_t m_stride;
     std::array<double, kSamples> m_before{};
 };
+
+/// Adds the model whose mixing with \p share would have led from \p before to \p after. For plain gossip, that is the
+/// received model. For a rule that clips it, it is the clipped one, so the average does not undo the rule's defense.
+void addAcceptedModel(RunningAverage& average, FlatArray before, std::span<const float> after, double share)
+{
+    constexpr double kMinShare = 1e-3;  // A smaller one would magnify the rounding errors of the move.
+    mixInto(before, after, float(1.0 / std::max(share, kMinShare)));
+    average.addPeerModel(before);
+}
 
 /// Runs the user's rule for one worker; ruleReference() is its contract. The rule's hooks run only between steps, so
 /// messages wait in an inbox. The engine's side of faults, such as answering a worker that rejoins, is as in GoSGD.
@@ -306,17 +316,39 @@ private:
     {
         for (const Message& message : m_inbox) {
             if (message.header.is<Header>()) {
-                m_gotMessages = true;
-                const ShareEstimate estimate(worker.parameters());
-                callHook(worker, "on_receive", &message);
-                worker.recordMix(message.from, message.senderStep,
-                                 estimate.shareOf(message.rawValues(), worker.parameters()));
+                deliver(worker, message);
             } else if (m_weight) {  // This is weight that has come back, or a late answer to a rejoin.
                 worker.mix(message, SumWeight::share(message.weight, SumWeight(*m_weight)));
                 addWeight(message.weight.value());
             }
         }
         m_inbox.clear();
+    }
+
+    void deliver(Worker& worker, const Message& message)
+    {
+        m_gotMessages = true;
+        const std::span<const float> x = worker.parameters();
+        const ShareEstimate estimate(x);
+        const std::optional<double> weightBefore = m_weight;
+        RunningAverage* average = worker.runningAverage();
+        FlatArray before;
+        if (average != nullptr) {
+            before.assign(x.begin(), x.end());
+        }
+        callHook(worker, "on_receive", &message);
+        const double share = estimate.shareOf(message.rawValues(), x);
+        worker.recordMix(message.from, message.senderStep, share);
+        if (average != nullptr && !std::ranges::equal(before, x)) {
+            addAcceptedModel(*average, std::move(before), x, std::max(share, usualShareSince(weightBefore)));
+        }
+    }
+
+    /// Returns the share that GoSGD would have given the latest message, or ½ if that has brought no weight.
+    [[nodiscard]] double usualShareSince(std::optional<double> weightBefore) const
+    {
+        const bool hasGained = weightBefore && *m_weight > *weightBefore;
+        return hasGained ? 1.0 - *weightBefore / *m_weight : 0.5;
     }
 
     void addWeight(double more) { m_weight = std::clamp(*m_weight + more, kMinWeight, kMaxWeight); }

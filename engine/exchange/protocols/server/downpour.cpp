@@ -76,6 +76,7 @@ private:
     void applyReply(Worker& worker, std::span<const float> reply, Arrival) override
     {
         startIfNew(worker);  // Another PC may send a reply that was never asked for.
+        worker.seePeerModel(reply);
         // Keep the local progress since the push, which is zero if the worker waited for the reply.
         const std::span<float> x = worker.parameters();
         for (std::size_t i = 0; i < x.size(); ++i) {

@@ -49,18 +49,32 @@ public:
         }
     };
     /// The server has already moved by e when it replies, so replies must not expire, and waiting ones are summed.
-    explicit Easgd(const Options& options) : ServerClient(options.tau, MergePolicy::bySum) {}
+    Easgd(const Options& options, int workers)
+        : ServerClient(options.tau, MergePolicy::bySum),
+          m_alpha(float(options.movingRate(workers)))
+    {}
 
 private:
     std::span<const float> valuesToPush(Worker& worker) override { return worker.parameters(); }
 
     void applyReply(Worker& worker, std::span<const float> move, Arrival arrival) override
     {
-        if (arrival == Arrival::inTime) {  // The next gradient is taken at x before the move.
-            worker.setGradientPoint(worker.parameters());
+        if (arrival == Arrival::inTime) {
+            worker.setGradientPoint(worker.parameters());  // The next gradient is taken at x before the move.
+            seeCenter(worker, move);
         }
         addScaled(worker.parameters(), move, -1.0F);
     }
+
+    /// While x is still what the worker has pushed, the reply tells it the new center: x − e/α + e.
+    void seeCenter(Worker& worker, std::span<const float> move) const
+    {
+        if (RunningAverage* average = worker.runningAverage()) {
+            average->addPeerModel(worker.parameters(), move, 1.0F - 1.0F / m_alpha);
+        }
+    }
+
+    float m_alpha;
 };
 
 /// EAMSGD (algorithm 2) adds Nesterov momentum δ in the worker. Like PyTorch, our SGD stores Nesterov's look-ahead

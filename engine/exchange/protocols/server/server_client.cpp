@@ -100,6 +100,10 @@ void ParameterServer::receive(Worker& worker, Message message)
         return;  // Workers keep timing out and pushing again while replies are still queued, so the push is dropped.
     }
     const std::span<const float> reply = applyPush(worker, message);
+    if (RunningAverage* average = worker.runningAverage()) {
+        // The server counts in pushes, of which M make one exchange per worker.
+        average->addOwnModel(worker.parameters(), 1.0 / worker.workers());
+    }
     // A reply that can be summed is a move that the server has already made, so the worker must get it (EASGD). Any
     // other reply is a whole model, which the next one supersedes (Downpour).
     const bool canExpire = m_replyMergePolicy == MergePolicy::never;

@@ -103,6 +103,7 @@ void DPsgd::receive(Worker& worker, Message message)
         }
         return;
     }
+    worker.seePeerModel(message.rawValues());
     m_rounds.receive(worker, std::move(message));
     tryFinishRound(worker);
 }

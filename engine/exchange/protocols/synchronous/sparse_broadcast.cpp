@@ -72,6 +72,7 @@ public:
     void receive(Worker& worker, Message message) override;
     void handle(Worker& worker, const Notice& notice) override;
     void sendState(Worker& worker, int rejoiner) override;
+    [[nodiscard]] bool hasSharedModel() const override { return true; }
     [[nodiscard]] ProtocolState state() const override;
     void serialize(Archive& archive) override;
 
@@ -204,6 +205,7 @@ void SparseBroadcast::beginVersion(Worker& worker, Version version)
     m_version = version;
     m_hasRequested = false;
     std::ranges::copy(m_shared, worker.parameters().begin());
+    worker.seeSharedModel();
     m_updates.erase(worker.id());
     for (auto& [from, updates] : m_updates) {
         const bool hadUpdates = !updates.empty();

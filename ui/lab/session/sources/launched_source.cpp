@@ -101,6 +101,7 @@ RunOptions LaunchedSource::optionsFor(const Scenario& scenario, const QString& f
     options.writesCheckpoints = !m_isTemporary;
     options.tracedWorkers = timelineWorkers(scenario);
     options.drawsDecisionMaps = true;
+    options.testsLatestModels = true;
     options.document = m_document;
     if (m_startsSingleStepping) {
         options.horizonS = 0.0;  // The run waits for begin(), so that its first exchange is not missed.
