@@ -142,8 +142,8 @@ public:
     {
         worker.send({.to = rejoiner, .values = worker.parameters()});
     }
-    /// Returns true if the workers return to a shared model in rounds. The protocol then adds that model to
-    /// Worker::runningAverage(), and the engine adds none.
+    /// Returns true if the workers return to a shared model after every step, and so have none of their own. The
+    /// protocol then calls Worker::seeSharedModel(), and the engine adds nothing to the running average.
     [[nodiscard]] virtual bool hasSharedModel() const { return false; }
     /// A protocol that has sum-weights, an exchange probability or an inbox reports them here.
     [[nodiscard]] virtual ProtocolState state() const { return {}; }

@@ -50,16 +50,29 @@ bool RunningAverage::haveModelsStopped(double exchangeRate) const
 
 void RunningAverage::addPeerModel(std::span<const float> model, std::span<const float> shift, float factor)
 {
-    if (m_model.empty()) {
-        return;  // The first step would shrink its weight to 0.
-    }
-    m_missedModels = 0.0;
-    m_peerWeight += 1.0;
-    const auto share = float(1.0 / (m_ownWeight + m_peerWeight));
-    mixInto(m_model, model, share);
-    if (!shift.empty()) {
+    const float share = addFromPeers(model, 1.0);
+    if (share > 0.0F && !shift.empty()) {
         addScaled(m_model, shift, share * factor);
     }
+}
+
+void RunningAverage::addMeanOfPeers(std::span<const float> mean, int peers)
+{
+    if (peers > 0) {
+        addFromPeers(mean, peers);
+    }
+}
+
+float RunningAverage::addFromPeers(std::span<const float> model, double weight)
+{
+    if (m_model.empty()) {
+        return 0.0F;  // The first step would shrink its weight to 0.
+    }
+    m_missedModels = 0.0;
+    m_peerWeight += weight;
+    const auto share = float(weight / (m_ownWeight + m_peerWeight));
+    mixInto(m_model, model, share);
+    return share;
 }
 
 void RunningAverage::clear()

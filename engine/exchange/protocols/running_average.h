@@ -35,16 +35,20 @@ public:
     [[nodiscard]] std::span<const float> model() const { return m_model; }
 
     /// Advances by one step, and adds the worker's own \p model.
-    /// \param exchangeRate  r, from 0 to 1. A protocol whose workers share a model counts in rounds, and so passes 1.
+    /// \param exchangeRate  r, from 0 to 1.
     void addOwnModel(std::span<const float> model, double exchangeRate);
     /// Adds a model that has come from another replica: \p model, plus \p factor · \p shift if that is not empty.
     void addPeerModel(std::span<const float> model, std::span<const float> shift = {}, float factor = 1.0F);
+    /// Adds the \p mean that an exchange with so many \p peers has produced. It weighs as much as their models would.
+    void addMeanOfPeers(std::span<const float> mean, int peers);
     /// Forgets all models.
     void clear();
     void serialize(Archive& archive);
 
 private:
     [[nodiscard]] bool haveModelsStopped(double exchangeRate) const;
+    /// Returns the share of z that \p model has then, which is 0 if it was left out.
+    float addFromPeers(std::span<const float> model, double weight);
 
     double m_peers;  ///< M − 1, but at least 1.
     FlatArray m_model;

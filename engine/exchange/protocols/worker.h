@@ -133,7 +133,7 @@ public:
     void mix(const Message& message, double share);
     /// Adds the whole model of another replica to runningAverage(), if there is one.
     void seePeerModel(std::span<const float> model);
-    /// Adds the parameters to runningAverage(), if there is one, as the result of a round; see
+    /// Adds the parameters to runningAverage(), if there is one, as the result of a step; see
     /// Protocol::hasSharedModel().
     void seeSharedModel();
     /// Records the staleness of a model that the protocol mixes in by a rule of its own. Staleness is the number of

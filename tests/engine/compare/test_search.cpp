@@ -197,8 +197,8 @@ void TestSearch::eachPointGetsItsOwnBestValues()
         const TunedValues& tuned = point.firstRun.tuned;
         QCOMPARE(std::pair(*tuned.learningRate, *tuned.coupling), best.at(*tuned.exchangeRate));
     }
-    QCOMPARE(settingsOfPoint(result, -1),
-             (Settings{"protocol.id=easgd", "protocol.tau=10", "protocol.alpha=0.25", "training.learning_rate=1.6"}));
+    QCOMPARE(settingsOfPoint(result, -1), (Settings{"protocol.id=easgd", "protocol.tau=10", "protocol.alpha=0.25",
+                                                    "training.learning_rate=1.6", "training.running_average=false"}));
 }
 
 void TestSearch::theLeastTrafficAtAboutTheBestTimeIsRecommended()

@@ -171,6 +171,26 @@ private Q_SLOTS:
         QVERIFY(oracle.largestDifference(rig.scored(2)) < 1e-5);
     }
 
+    /// Otherwise, only gossip would profit from the average between two exchanges.
+    void localSgdAveragesItsOwnModelsAndTheMeanOfEachRound()
+    {
+        constexpr int kPeriod = 25;
+        Rig rig(digitScenario({"protocol.id=local-sgd", "protocol.tau=25"}));
+        SeenModels oracle;
+        for (int step = 1; step < kPeriod; ++step) {
+            rig.round();
+            oracle.step(step, rig.latest(0), 1.0 / kPeriod);
+        }
+        QVERIFY(oracle.largestDifference(rig.scored(0)) < 1e-5);
+        const double distanceBefore = oracle.largestDifference(rig.scored(1));
+
+        // The mean weighs 3, and all of the worker's own models together weigh 1.
+        rig.round();
+        const SeenModels after{{{1.0, rig.scored(0), false}}};
+        const double shareLeft = after.largestDifference(rig.scored(1)) / distanceBefore;
+        QVERIFY(shareLeft > 0.2 && shareLeft < 0.3);
+    }
+
     void everyProtocolTrainsTheSameWithItAndAfterACheckpoint_data()
     {
         QTest::addColumn<QString>("protocol");

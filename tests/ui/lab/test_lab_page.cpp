@@ -192,7 +192,7 @@ private Q_SLOTS:
             run->scenario.evaluation.metric = Metric::accuracy;
             Summary& summary = run->summary.emplace();
             summary.outcome = RunState::finished;
-            summary.final.metrics = {.workersAlive = 3};
+            summary.final.metrics.workersAlive = 3;
             summary.final.metrics.testAccuracy = mean;
             summary.final.metrics.workerAccuracyMin = weakest;
             RunUpdate update;

@@ -348,7 +348,11 @@ void GlobalAverage::applyMean(Worker& worker, const Operand& mean)
 void GlobalAverage::finishAverage(Worker& worker)
 {
     applyMean(worker, {m_work, m_learningRate});
-    worker.seeSharedModel();
+    if (hasSharedModel()) {
+        worker.seeSharedModel();
+    } else if (RunningAverage* average = worker.runningAverage()) {
+        average->addMeanOfPeers(worker.parameters(), m_members->workers.size() - 1);
+    }
     m_previous.swap(m_latest);
     m_latest.assign(worker.parameters().begin(), worker.parameters().end());
     m_isNewGroup = false;
