@@ -44,11 +44,12 @@ QString demoLine(const QString& text, double size, const QColor& color = theme()
 
 QString argumentsHtml(const report::Section& arguments, const QColor& titleColor)
 {
-    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 12);
-    QString text = demoLine(engineText(arguments.title), 24, titleColor);
+    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 16);
+    QString text = demoLine(engineText(arguments.title), 26, titleColor);
     for (const report::Block& block : arguments.blocks) {
         const std::vector<LocalizedText>& item = std::get<report::Paragraph>(block).sentences;
-        text += spacer + demoLine(engineText(item.front()), 22, theme().ink) + demoLine(engineText(item.back()), 19);
+        text += spacer + demoLine(engineText(item.front()), 24, theme().ink);
+        text += demoLine(withUnbrokenUnits(engineText(item.back())), 21);
     }
     return text;
 }
