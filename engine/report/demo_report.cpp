@@ -85,9 +85,10 @@ MetricGroup gossipCosts(const DemoOutcome& alone, const DemoOutcome& together)
         together.wasSlowed ? GOSSIP_TEXT("Training time, slowed for viewing") : GOSSIP_TEXT("Training time");
     const std::string falseAlarms = formatCompactPercent(together.falseAlarms);
     const std::string falseAlarmsAlone = formatCompactPercent(alone.falseAlarms);
-    const char* const comparison = falseAlarms == falseAlarmsAlone ? GOSSIP_TEXT("False alarms, %1 either way")
+    const char* const comparison = falseAlarms == falseAlarmsAlone ? GOSSIP_TEXT("False alarms, the same as alone")
                                                                    : GOSSIP_TEXT("False alarms, against %1 alone");
-    return {.items = {{{GOSSIP_TEXT("Ordinary PCs, one per factory"), {}}, verbatim(std::to_string(together.workers))},
+    return {.items = {{{GOSSIP_TEXT("One ordinary PC per factory"), {}},
+                       {GOSSIP_TEXT("%1 PCs"), {std::to_string(together.workers)}}},
                       {{time, {}}, localizedSeconds(together.seconds, 1.0)},
                       {{GOSSIP_TEXT("Sent in all, and no images"), {}}, localizedBytes(double(together.bytesSent))},
                       {{comparison, {falseAlarmsAlone}}, verbatim(falseAlarms)}}};
@@ -119,37 +120,46 @@ void addArgument(Section& section, const char* heading, const LocalizedText& exp
     addParagraph(section.blocks, Paragraph::Kind::listItem, {{heading, {}}, explanation});
 }
 
+std::string meanRaceSteps(const MeasuredRaces::Racer& racer, const MeasuredRaces& races)
+{
+    const double trainingMs = 1000.0 * racer.timeToTargetS() * (1.0 - racer.waitedShare);
+    return formatFixed(trainingMs / races.typicalRace.scenario().workers.stepMs, 0);
+}
+
 Section gossipPros(const DemoRaces& races)
 {
-    Section pros{{GOSSIP_TEXT("Why gossip, and not any joint training"), {}}, {}};
-    addArgument(pros, GOSSIP_TEXT("Nobody waits for a slow link."),
-                {GOSSIP_TEXT("In all-reduce, the usual method, the PCs wait for each other after every step. With %1, "
-                             "that took %2 of their time."),
-                 {raceNetwork(races.withLoss), waitedPercent(races.withLoss.allReduce)}});
-    addArgument(pros, GOSSIP_TEXT("Nobody waits for a cut link."),
-                {GOSSIP_TEXT("All-reduce stands still until the link is back, or needs a timeout. Our study on real "
-                             "PCs does wait, so that every factory counts equally."),
+    Section pros{{GOSSIP_TEXT("Why gossip, and not other joint training"), {}}, {}};
+    addArgument(pros, GOSSIP_TEXT("One factory’s outage does not stop the others."),
+                {GOSSIP_TEXT("If a link is cut, they go on, and find together again by themselves. All-reduce, the "
+                             "usual method, stands still until the link is back, or needs a timeout."),
                  {}});
+    addArgument(pros, GOSSIP_TEXT("The slowest link or PC does not set the pace."),
+                {GOSSIP_TEXT("Nobody waits. In all-reduce, all wait for the slowest after every step. With %1, that "
+                             "took %2 of their time."),
+                 {raceNetwork(races.withLoss), waitedPercent(races.withLoss.allReduce)}});
     return pros;
 }
 
 Section gossipCons(const DemoRaces& races)
 {
     Section cons{{GOSSIP_TEXT("When gossip does not help"), {}}, {}};
-    addArgument(cons, GOSSIP_TEXT("You may collect the images in one place."),
+    addArgument(cons, GOSSIP_TEXT("You can collect the images in one place."),
                 {GOSSIP_TEXT("Training there is simpler, and at least as accurate."), {}});
     addArgument(cons, GOSSIP_TEXT("You do not trust your partners."),
                 {GOSSIP_TEXT("A model can reveal something about the images from which it has learned."), {}});
+    addArgument(cons, GOSSIP_TEXT("A factory stays away for long."),
+                {GOSSIP_TEXT("The others then forget its defects. So when you study your own images on real PCs, "
+                             "Gossip Lab does wait for it."),
+                 {}});
     // The first network is the one that suits gossip, so a rival that keeps up even there says the most.
     for (const MeasuredRaces* each : {&races.withLoss, &races.withoutLoss}) {
         const MeasuredRaces::Rival& fastest =
             std::ranges::min(each->allReduce, each->localSgd, {}, &MeasuredRaces::Rival::timeToTargetS);
         if (verdictAgainst(fastest) != GossipVerdict::won) {
-            addArgument(
-                cons, GOSSIP_TEXT("You want the shortest training time."),
-                {GOSSIP_TEXT("A method that waits can be as fast or faster. With %1, %2 needed %3, and gossip %4."),
-                 {raceNetwork(*each), racerName(fastest), meanRaceTime(fastest, *each),
-                  meanRaceTime(each->gossip, *each)}});
+            addArgument(cons, GOSSIP_TEXT("You want the shortest training time."),
+                        {GOSSIP_TEXT("Waiting can pay, by saving steps. With %1, %2 needed %3, and gossip %4."),
+                         {raceNetwork(*each), racerName(fastest), meanRaceTime(fastest, *each),
+                          meanRaceTime(each->gossip, *each)}});
             break;
         }
     }
@@ -173,7 +183,7 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
     if (verdictAgainst(stronger) == GossipVerdict::lost) {
         return {verdictAgainst(weaker) == GossipVerdict::won
                     ? GOSSIP_TEXT("With %1, gossip beats %2 but loses to %3.")
-                    : GOSSIP_TEXT("With %1, gossip ties with %2 and loses to %3."),
+                    : GOSSIP_TEXT("With %1, gossip is close to %2 and loses to %3."),
                 arguments};
     }
     if (verdictAgainst(weaker) == GossipVerdict::won) {
@@ -184,12 +194,9 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
 
 LocalizedText raceCause(const MeasuredRaces& races)
 {
-    const auto steps = [&races](const MeasuredRaces::Racer& racer) {
-        const double trainingMs = 1000.0 * racer.timeToTargetS() * (1.0 - racer.waitedShare);
-        return formatFixed(trainingMs / races.typicalRace.scenario().workers.stepMs, 0);
-    };
-    return {GOSSIP_TEXT("Gossip never waits, and needs about %1 steps. All-reduce needs %2, and waits %3 of the time."),
-            {steps(races.gossip), steps(races.allReduce), waitedPercent(races.allReduce)}};
+    return {
+        GOSSIP_TEXT("Gossip never waits, and needs about %1 steps. All-reduce needs %2, and waits %3 of the time."),
+        {meanRaceSteps(races.gossip, races), meanRaceSteps(races.allReduce, races), waitedPercent(races.allReduce)}};
 }
 
 LocalizedText raceWinCounts(const MeasuredRaces& races)
@@ -259,13 +266,14 @@ DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together)
         .headline = {endingHeadline(alone, together), {}},
         .explanation =
             {GOSSIP_TEXT(
-                 "Trained without faults, and tested on %1 synthetic defects. Real ones are harder, so try your own."),
+                 "Trained without outages, and tested on %1 synthetic defects. Real ones are harder, so try your own."),
              {formatCount(together.defects)}},
         .cards = {.alone = missRateCard(GOSSIP_TEXT("Each factory alone"), alone),
                   .together = missRateCard(GOSSIP_TEXT("With gossip"), together),
                   .rateCaption = {GOSSIP_TEXT("of the defects missed"), {}},
                   .examplesCaption = {GOSSIP_TEXT("What Factory %1 says about the other factories’ defects"),
                                       {factory}}},
+        .costsTitle = {GOSSIP_TEXT("What it cost"), {}},
         .costs = gossipCosts(alone, together)};
 }
 
@@ -280,11 +288,13 @@ Document demoHandout(const DemoEnding& ending, const DemoRaces& races)
     Document document{.title = scenario.title,
                       .kind = {GOSSIP_TEXT("Handout of Gossip Lab’s guided demo"), {}},
                       .conditions = ending.explanation,
-                      .blocks = {Paragraph{Paragraph::Kind::headline, {ending.headline}}, ending.cards, ending.costs},
+                      .blocks = {Paragraph{Paragraph::Kind::headline, {ending.headline}}, ending.cards,
+                                 Paragraph{Paragraph::Kind::heading, {ending.costsTitle}}, ending.costs},
                       .date = formatLocalDate(std::chrono::system_clock::now()),
                       .scenario = scenario};
     addParagraph(document.blocks, Paragraph::Kind::heading, {{GOSSIP_TEXT("How it works"), {}}});
-    addParagraph(document.blocks, Paragraph::Kind::plain, {howGossipWorks()});
+    addParagraph(document.blocks, Paragraph::Kind::plain,
+                 {{GOSSIP_TEXT("The images may not leave their factory."), {}}, howGossipWorks()});
     for (const Section& section : gossipProsAndCons(races)) {
         addSection(document.blocks, section);
     }

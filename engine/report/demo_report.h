@@ -29,6 +29,7 @@ struct DemoEnding {
     LocalizedText headline;
     LocalizedText explanation;
     MissRateCards cards;
+    LocalizedText costsTitle;
     MetricGroup costs;  ///< The PCs, the time, the traffic and the false alarms.
 };
 

@@ -232,6 +232,17 @@ void addCaveats(const Scenario& scenario, const Summary& summary, std::vector<Lo
     }
 }
 
+const char* finalScoreSentence(const Scenario& scenario)
+{
+    const bool isAverage = scenario.usesRunningAverage();
+    if (effectiveWorkerCount(scenario) == 1) {
+        return isAverage ? GOSSIP_TEXT("The final %1 of the running average is %2.")
+                         : GOSSIP_TEXT("The final %1 is %2.");
+    }
+    return isAverage ? GOSSIP_TEXT("The mean %1 of the workers' running averages is %2 (lowest: %3).")
+                     : GOSSIP_TEXT("The mean %1 of the workers' own models is %2 (lowest: %3).");
+}
+
 }  // namespace
 
 LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
@@ -252,9 +263,7 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
     if (!score) {
         return {GOSSIP_TEXT("The run has no test result."), {}};
     }
-    const bool hasSeveralModels = effectiveWorkerCount(scenario) > 1;
-    return {hasSeveralModels ? GOSSIP_TEXT("The mean %1 of the workers' own models is %2 (lowest: %3).")
-                             : GOSSIP_TEXT("The final %1 is %2."),
+    return {finalScoreSentence(scenario),
             {translatable(metricName(score->metric)), formatPercent(score->value),
              formatPercent(score->lowest.value_or(score->value))}};
 }

@@ -100,7 +100,7 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_examples(examplesOfRun(setup)),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
       m_testsOnlyAtEnd(m_usesValidation && options.testsOnlyAtEnd),
-      m_testsLatestModels(options.testsLatestModels && m_scenario.usesRunningAverage() && !isDistributed()),
+      m_testsLatestModels(testsLatestModels(m_scenario, options)),
       m_maxScoredWorkers(maxScoredWorkersDuringRun(m_scenario)),
       m_mapSide(options.drawsDecisionMaps ? decisionMapSide(setup) : 0)
 {}

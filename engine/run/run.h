@@ -74,6 +74,12 @@ Error noModelBeforeLossError();  ///< For ModelChoice::kBeforeLoss in a run that
 /// class in the order of evaluation, for at most six evenly spaced classes. They depend only on the data.
 std::vector<std::uint32_t> exampleSamples(const Dataset& dataset);
 
+/// Returns true if a run of \p scenario does what RunOptions::testsLatestModels asks for.
+inline bool testsLatestModels(const Scenario& scenario, const RunOptions& options)
+{
+    return options.testsLatestModels && scenario.usesRunningAverage() && scenario.clock != Clock::distributed;
+}
+
 /// Options for an on-demand evaluation with Run::evaluate().
 struct EvaluateOptions {
     int samples = 0;   ///< Number of test images, stratified by class, or 0 for all.

@@ -30,7 +30,7 @@ Result<std::unique_ptr<RunFolder>> createRunFolder(const Scenario& scenario, con
         return std::unique_ptr<RunFolder>();
     }
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(scenario, options));
-    return RunFolder::create(options.folder, document, options.logLevel);
+    return RunFolder::create(options.folder, document, options.logLevel, testsLatestModels(scenario, options));
 }
 
 SchedulerOptions schedulerOptionsFor(const RunSetup& setup, const RunOptions& options, Checkpoint* checkpoint)

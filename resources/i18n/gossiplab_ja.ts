@@ -7848,10 +7848,6 @@
         <translation>学習時間</translation>
     </message>
     <message>
-        <source>False alarms, %1 either way</source>
-        <translation>過検出はどちらも%1</translation>
-    </message>
-    <message>
         <source>False alarms, against %1 alone</source>
         <translation>過検出（単独では%1）</translation>
     </message>
@@ -7884,10 +7880,6 @@
         <translation>ゴシップ方式が向かない場合</translation>
     </message>
     <message>
-        <source>You may collect the images in one place.</source>
-        <translation>画像を1か所に集められる場合。</translation>
-    </message>
-    <message>
         <source>You do not trust your partners.</source>
         <translation>相手を信頼できない場合。</translation>
     </message>
@@ -7912,10 +7904,6 @@
     <message>
         <source>It passes the first run, but not the second one, which is varied:</source>
         <translation>1回目は合格ですが、条件を変えた2回目は不合格です：</translation>
-    </message>
-    <message>
-        <source>Trained without faults, and tested on %1 synthetic defects. Real ones are harder, so try your own.</source>
-        <translation>障害なしで学習し、合成画像の不良%1件で試した結果です。実際の不良はより難しいため、自社の画像でお試しください。</translation>
     </message>
     <message>
         <source>dataset.partition.classes: no site holds class %1 (“%2”), so it would never be trained; add it to a site, or choose another data distribution</source>
@@ -8034,40 +8022,12 @@
         <translation>移動平均</translation>
     </message>
     <message>
-        <source>Ordinary PCs, one per factory</source>
-        <translation>普通のPC（各工場に1台）</translation>
-    </message>
-    <message>
         <source>%1 ms of latency and %2 packet loss</source>
         <translation>遅延%1 ms、パケット損失%2</translation>
     </message>
     <message>
-        <source>Why gossip, and not any joint training</source>
-        <translation>共同学習の中でゴシップを選ぶ理由</translation>
-    </message>
-    <message>
-        <source>Nobody waits for a slow link.</source>
-        <translation>遅い回線を待ちません。</translation>
-    </message>
-    <message>
-        <source>In all-reduce, the usual method, the PCs wait for each other after every step. With %1, that took %2 of their time.</source>
-        <translation>一般的なAll-reduceでは、PCが毎ステップ互いを待ちます。%1では、時間の%2が待ち時間でした。</translation>
-    </message>
-    <message>
-        <source>Nobody waits for a cut link.</source>
-        <translation>切れた回線も待ちません。</translation>
-    </message>
-    <message>
-        <source>All-reduce stands still until the link is back, or needs a timeout. Our study on real PCs does wait, so that every factory counts equally.</source>
-        <translation>All-reduceは回線が戻るまで止まるか、タイムアウトが必要です。ただし実際のPCでの導入評価は、各工場を平等に扱うために待ちます。</translation>
-    </message>
-    <message>
         <source>You want the shortest training time.</source>
         <translation>学習時間の短さが目的の場合。</translation>
-    </message>
-    <message>
-        <source>A method that waits can be as fast or faster. With %1, %2 needed %3, and gossip %4.</source>
-        <translation>待つ方式でも、同等以上に速いことがあります。%1では、%2は%3、ゴシップ方式は%4でした。</translation>
     </message>
     <message>
         <source>With %1, gossip beats %2 and %3.</source>
@@ -8082,10 +8042,6 @@
         <translation>%1では、ゴシップ方式は%2に勝ち、%3に負けます。</translation>
     </message>
     <message>
-        <source>With %1, gossip ties with %2 and loses to %3.</source>
-        <translation>%1では、ゴシップ方式は%2と互角で、%3に負けます。</translation>
-    </message>
-    <message>
         <source>With %1, gossip beats %2 but not %3.</source>
         <translation>%1では、ゴシップ方式は%2に勝ち、%3と互角です。</translation>
     </message>
@@ -8095,7 +8051,7 @@
     </message>
     <message>
         <source>Gossip never waits, and needs about %1 steps. All-reduce needs %2, and waits %3 of the time.</source>
-        <translation>ゴシップ方式は待たずに約%1ステップで到達します。All-reduceは%2ステップですが、時間の%3を待ちます。</translation>
+        <translation>ゴシップ方式は待たずに約%1ステップで到達します。All-reduceは%2ステップですが、待ち時間が%3を占めます。</translation>
     </message>
     <message>
         <source>Simulated, with each protocol tuned. Gossip is %1, as in the other scenes. Update gossip is a variant that sends its largest changes to all.</source>
@@ -8112,6 +8068,78 @@
     <message>
         <source>Each worker is tested and exported as the average of the recent models that it has seen, which changes neither training nor traffic.</source>
         <translation>各PCのモデルとして、自分と受け取った最近のモデルの平均を評価・エクスポートします。学習と通信量は変わりません。</translation>
+    </message>
+    <message>
+        <source>False alarms, the same as alone</source>
+        <translation>過検出（単独と同じ）</translation>
+    </message>
+    <message>
+        <source>One ordinary PC per factory</source>
+        <translation>各工場に普通のPCを1台</translation>
+    </message>
+    <message>
+        <source>%1 PCs</source>
+        <translation>%1台</translation>
+    </message>
+    <message>
+        <source>Why gossip, and not other joint training</source>
+        <translation>共同学習の中でゴシップを選ぶ理由</translation>
+    </message>
+    <message>
+        <source>One factory’s outage does not stop the others.</source>
+        <translation>1つの工場の障害で、ほかは止まりません。</translation>
+    </message>
+    <message>
+        <source>If a link is cut, they go on, and find together again by themselves. All-reduce, the usual method, stands still until the link is back, or needs a timeout.</source>
+        <translation>回線が切れても学習を続け、復旧すると自動的に合流します。一般的なAll-reduceは、回線が戻るまで止まるか、タイムアウトの設定が必要です。</translation>
+    </message>
+    <message>
+        <source>The slowest link or PC does not set the pace.</source>
+        <translation>遅い回線やPCに引きずられません。</translation>
+    </message>
+    <message>
+        <source>Nobody waits. In all-reduce, all wait for the slowest after every step. With %1, that took %2 of their time.</source>
+        <translation>誰も待ちません。All-reduceでは、毎ステップ全員が最も遅いPCを待ちます。%1では、待ち時間が%2を占めました。</translation>
+    </message>
+    <message>
+        <source>You can collect the images in one place.</source>
+        <translation>画像を1か所に集められる場合。</translation>
+    </message>
+    <message>
+        <source>A factory stays away for long.</source>
+        <translation>工場が長く離脱する場合。</translation>
+    </message>
+    <message>
+        <source>The others then forget its defects. So when you study your own images on real PCs, Gossip Lab does wait for it.</source>
+        <translation>ほかの工場は、その工場の不良を忘れていきます。そのため、実際のPCで自社の画像を評価するときは、復旧を待ちます。</translation>
+    </message>
+    <message>
+        <source>Waiting can pay, by saving steps. With %1, %2 needed %3, and gossip %4.</source>
+        <translation>待つ方式は少ないステップで学べます。%1では、%2は%3、ゴシップ方式は%4でした。</translation>
+    </message>
+    <message>
+        <source>With %1, gossip is close to %2 and loses to %3.</source>
+        <translation>%1では、ゴシップ方式は%2と僅差で、%3に負けます。</translation>
+    </message>
+    <message>
+        <source>Trained without outages, and tested on %1 synthetic defects. Real ones are harder, so try your own.</source>
+        <translation>障害なしで学習し、合成画像の不良%1件で試した結果です。実際の不良はより難しいため、自社の画像でお試しください。</translation>
+    </message>
+    <message>
+        <source>What it cost</source>
+        <translation>かかったコスト</translation>
+    </message>
+    <message>
+        <source>The images may not leave their factory.</source>
+        <translation>画像は工場の外に持ち出せません。</translation>
+    </message>
+    <message>
+        <source>The final %1 of the running average is %2.</source>
+        <translation>移動平均の最終的な%1は%2です。</translation>
+    </message>
+    <message>
+        <source>The mean %1 of the workers&apos; running averages is %2 (lowest: %3).</source>
+        <translation>各PCのモデル（移動平均）の%1は平均%2（最低%3）です。</translation>
     </message>
 </context>
 <context>
@@ -8739,10 +8767,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>戻る</translation>
     </message>
     <message>
-        <source>Race</source>
-        <translation>比較</translation>
-    </message>
-    <message>
         <source>Correct answers over time</source>
         <translation>正解率の推移</translation>
     </message>
@@ -8791,28 +8815,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>復旧し、再び全工場が学び合っています。</translation>
     </message>
     <message>
-        <source>Live: gossip was first in this race. Another may go the other way.</source>
-        <translation>実演：今回はゴシップ方式が先でした。逆になることもあります。</translation>
-    </message>
-    <message>
-        <source>Live: gossip was second in this race. Another may go the other way.</source>
-        <translation>実演：今回はAll-reduceが先でした。逆になることもあります。</translation>
-    </message>
-    <message>
-        <source>Alone, the factories take %1 of the defects for good parts.</source>
-        <translation>単独では、不良の%1を良品と判定してしまいます。</translation>
-    </message>
-    <message>
         <source>A red cross is a wrong answer: a missed defect, or a defect of the wrong kind.</source>
         <translation>赤い×は誤判定（見逃し、または不良の種類の取り違え）です。</translation>
     </message>
     <message>
         <source>Alone, each factory learns only from its own images.</source>
         <translation>単独では、自工場の画像からしか学べません。</translation>
-    </message>
-    <message>
-        <source>With gossip, they take %1 of the defects for good parts.</source>
-        <translation>ゴシップ方式では、不良の見逃しは%1です。</translation>
     </message>
     <message>
         <source>With gossip, the factories learn from each other.</source>
@@ -8843,8 +8851,28 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>選ぶ理由</translation>
     </message>
     <message>
-        <source>With gossip nobody waits, but it is not always the best choice.</source>
-        <translation>ゴシップ方式は待ちません。ただし、常に最善とは限りません。</translation>
+        <source>Race (optional)</source>
+        <translation>比較（任意）</translation>
+    </message>
+    <message>
+        <source>Live: gossip won this race. Another may go the other way.</source>
+        <translation>実演：今回はゴシップ方式が先でした。逆になることもあります。</translation>
+    </message>
+    <message>
+        <source>Live: gossip lost this race. Another may go the other way.</source>
+        <translation>実演：今回はAll-reduceが先でした。逆になることもあります。</translation>
+    </message>
+    <message>
+        <source>Alone, the factories miss %1 of the defects.</source>
+        <translation>単独では、不良の%1を見逃します。</translation>
+    </message>
+    <message>
+        <source>With gossip, they miss %1 of the defects.</source>
+        <translation>ゴシップ方式では、不良の見逃しは%1です。</translation>
+    </message>
+    <message>
+        <source>Gossip keeps going when something fails, but has its limits.</source>
+        <translation>ゴシップ方式は障害でも止まりません。ただし、限界もあります。</translation>
     </message>
 </context>
 <context>

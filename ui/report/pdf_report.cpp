@@ -60,17 +60,28 @@ struct MetricColumnLayout {
     TextLayout note;
 };
 
+/// Returns how far below the upper rule the values stand, which leaves room for a name of several lines.
+double metricValueOffset(const std::vector<MetricColumnLayout>& columns)
+{
+    double offset = 23.0;
+    for (const MetricColumnLayout& column : columns) {
+        offset = std::max(offset, 10.0 + column.name.height());
+    }
+    return offset;
+}
+
 /// Draws the columns side by side between two rules.
 void drawMetricColumns(const std::vector<MetricColumnLayout>& columns, double columnWidth, const QRectF& rect,
                        Canvas& canvas)
 {
     canvas.drawPolyline({rect.topLeft(), rect.topRight()}, {QStringLiteral("ink"), 0.7});
     canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("grid"), 0.7});
+    const double valueTop = rect.top() + metricValueOffset(columns);
     for (std::size_t i = 0; i < columns.size(); ++i) {
         const double left = rect.left() + columnWidth * double(i);
         columns[i].name.draw({left, rect.top() + 9.0}, canvas);
-        columns[i].value.draw({left, rect.top() + 23.0}, canvas);
-        columns[i].note.draw({left, rect.top() + 54.0}, canvas);
+        columns[i].value.draw({left, valueTop}, canvas);
+        columns[i].note.draw({left, valueTop + 31.0}, canvas);
     }
 }
 
@@ -179,7 +190,7 @@ private:
         const auto draw = [columns, width](const QRectF& rect, Canvas& canvas) {
             drawMetricColumns(columns, width, rect, canvas);
         };
-        m_items.push_back({.height = 62.0 + noteHeight, .gap = 18.0, .draw = draw});
+        m_items.push_back({.height = metricValueOffset(columns) + 39.0 + noteHeight, .gap = 18.0, .draw = draw});
     }
 
     void add(const rep::Paragraph& paragraph)

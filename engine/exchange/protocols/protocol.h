@@ -142,9 +142,9 @@ public:
     {
         worker.send({.to = rejoiner, .values = worker.parameters()});
     }
-    /// Returns true if the workers return to a shared model after every step, and so have none of their own. The
-    /// protocol then calls Worker::seeSharedModel(), and the engine adds nothing to the running average.
-    [[nodiscard]] virtual bool hasSharedModel() const { return false; }
+    /// Returns true if only the model that the workers share after each round is to enter the running average. The
+    /// protocol then calls Worker::seeSharedModel(), and the engine does not add the worker's own models.
+    [[nodiscard]] virtual bool averagesOnlySharedModels(const RunConstants&) const { return false; }
     /// A protocol that has sum-weights, an exchange probability or an inbox reports them here.
     [[nodiscard]] virtual ProtocolState state() const { return {}; }
     /// Saves or loads, for a checkpoint, all state that does not follow from the scenario; see Archive for an example.

@@ -194,7 +194,8 @@ RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount
                      .parameterCount = parameterCount,
                      .network = scenario.network,
                      .isDistributed = scenario.clock == Clock::distributed,
-                     .stepS = 1e-3 * scenario.workers.stepMs};
+                     .stepS = 1e-3 * scenario.workers.stepMs,
+                     .hasIidData = scenario.dataset.partition.kind == PartitionKind::iid};
     if (parameterCount > 0) {
         const auto realBytes = double(wireBytes(parameterCount, Compression::none));
         run.payloadScale = chargedModelBytes(scenario.network, realBytes) / realBytes;

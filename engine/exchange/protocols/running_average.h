@@ -35,7 +35,7 @@ public:
     [[nodiscard]] std::span<const float> model() const { return m_model; }
 
     /// Advances by one step, and adds the worker's own \p model.
-    /// \param exchangeRate  r, from 0 to 1.
+    /// \param exchangeRate  r, from 0 to 1. A protocol that adds only its shared models counts in rounds, and passes 1.
     void addOwnModel(std::span<const float> model, double exchangeRate);
     /// Adds a model that has come from another replica: \p model, plus \p factor · \p shift if that is not empty.
     void addPeerModel(std::span<const float> model, std::span<const float> shift = {}, float factor = 1.0F);

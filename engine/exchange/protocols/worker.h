@@ -27,6 +27,7 @@ struct RunConstants {
     NetworkSpec network = {};        ///< The modeled network without faults.
     bool isDistributed = false;      ///< True if messages also cross a real network, whose speed is unknown.
     double stepS = 0.0;              ///< Duration of a step [s]; 0 if unknown.
+    bool hasIidData = false;         ///< True if all workers draw their samples from the same mix.
     double payloadScale = 1.0;  ///< The factor by which `network.model_mb` enlarges payloads. `modelBytes` includes it.
 
     /// Returns the size on the wire of a payload whose real size is \p bytes.
@@ -133,8 +134,8 @@ public:
     void mix(const Message& message, double share);
     /// Adds the whole model of another replica to runningAverage(), if there is one.
     void seePeerModel(std::span<const float> model);
-    /// Adds the parameters to runningAverage(), if there is one, as the result of a step; see
-    /// Protocol::hasSharedModel().
+    /// Adds the parameters to runningAverage(), if there is one, as the result of a round; see
+    /// Protocol::averagesOnlySharedModels().
     void seeSharedModel();
     /// Records the staleness of a model that the protocol mixes in by a rule of its own. Staleness is the number of
     /// steps that the sender has taken since it sent the model.

@@ -131,11 +131,7 @@ struct RunFolder::Impl {
         return all;
     }
 
-    void configure(const Scenario& resolved)
-    {
-        hasLedger = resolved.clock == Clock::distributed;
-        hasLatestModels = resolved.usesRunningAverage() && !hasLedger;
-    }
+    void configure(const Scenario& resolved) { hasLedger = resolved.clock == Clock::distributed; }
 
     Result<void> createFiles(const ScenarioDocument& document)
     {
@@ -229,10 +225,11 @@ RunFolder::RunFolder(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 RunFolder::~RunFolder() = default;
 
 Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, const ScenarioDocument& document,
-                                                     LogLevel level)
+                                                     LogLevel level, bool hasLatestModels)
 {
     GOSSIP_TRY_ASSIGN(LockedFolder made, createLockedFolder(folder));
     auto impl = std::make_unique<Impl>(folder, std::move(made.lock), level);
+    impl->hasLatestModels = hasLatestModels;
     const Result<void> begun = impl->createFiles(document);
     if (!begun) {
         impl->removeFiles(made.isNew);
@@ -282,6 +279,8 @@ Result<void> RunFolder::resume(Marks marks, const ScenarioDocument& document)
 {
     const Scenario& resolved = document.scenario();
     m_impl->configure(resolved);
+    std::error_code ignored;
+    m_impl->hasLatestModels = fs::exists(m_impl->file(latestModelsTable().fileName), ignored);
     GOSSIP_TRY(m_impl->reopenFiles(std::move(marks)));
     m_impl->removeResults(resolved.workers.count);
     removeTemporaryFiles(path());

@@ -39,8 +39,9 @@ class RunFolder {
 public:
     /// Creates the directory and its parents, and writes scenario.json and the CSV headers. Fails if the directory
     /// exists and is not empty.
+    /// \param hasLatestModels  True if the records will have MetricsRow::latestScore.
     static Result<std::unique_ptr<RunFolder>> create(const std::string& folder, const ScenarioDocument& document,
-                                                     LogLevel level = LogLevel::info);
+                                                     LogLevel level = LogLevel::info, bool hasLatestModels = false);
     /// Locks the directory of an earlier run. Call resume() before writing to it.
     static Result<std::unique_ptr<RunFolder>> reopen(const std::string& folder, LogLevel level);
     ~RunFolder();

@@ -119,7 +119,7 @@ void WorkerGroup::completeStep(Replica& worker, float loss, ReplicaContext& cont
     Protocol& protocol = *worker.protocol;
     context.callAndReportMix([&] { protocol.afterStep(context); });
     // Some protocols take the optimizer's update back in afterStep(), so x is the worker's model only now.
-    if (worker.average && !protocol.hasSharedModel()) {
+    if (worker.average && !protocol.averagesOnlySharedModels(context.run())) {
         const double exchangeRate = protocol.state().probability.value_or(m_shared.exchangeRate);
         worker.average->addOwnModel(worker.x, exchangeRate);
     }

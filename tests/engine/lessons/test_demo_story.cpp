@@ -78,7 +78,7 @@ private Q_SLOTS:
                 report::demoEnding({.missed = 0.4}, {.missed = missed, .falseAlarms = falseAlarms});
             return QString::fromStdString(ending.headline.str() + ending.costs.items.back().name.str()).contains(words);
         };
-        QVERIFY(says(0.0, 0.0, "find the defects") && says(0.0, 0.0, "0 % either way"));
+        QVERIFY(says(0.0, 0.0, "find the defects") && says(0.0, 0.0, "the same as alone"));
         QVERIFY(says(0.2, 0.0, "miss fewer defects."));
         QVERIFY(says(0.0, 0.3, "reject more good parts") && says(0.0, 0.3, "against 0 % alone"));
         QVERIFY(says(0.39, 0.0, "did not help") && says(0.6, 0.0, "did not help"));
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QVERIFY(says("", "gosgd", "beats Local SGD but not All-reduce."));
         QVERIFY(says("", "", "does not beat All-reduce or Local SGD."));
         QVERIFY(says("allreduce", "gosgd", "beats Local SGD but loses to All-reduce."));
-        QVERIFY(says("", "local-sgd", "ties with All-reduce and loses to Local SGD."));
+        QVERIFY(says("", "local-sgd", "is close to All-reduce and loses to Local SGD."));
         QVERIFY(says("allreduce", "local-sgd", "loses to All-reduce and Local SGD."));
         QVERIFY(report::raceHeadline(races).str().starts_with("With 150 ms of latency and 0.7 % packet loss"));
     }

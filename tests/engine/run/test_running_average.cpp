@@ -171,11 +171,28 @@ private Q_SLOTS:
         QVERIFY(oracle.largestDifference(rig.scored(2)) < 1e-5);
     }
 
+    void onOtherDataLocalSgdAveragesTheModelsOfItsRounds()
+    {
+        const Settings settings{"protocol.id=local-sgd", "protocol.tau=5"};
+        Rig plain(digitScenario(settings, kOff));
+        Rig averaging(digitScenario(settings));
+        SeenModels oracle;
+        for (int round = 1; round <= 30; ++round) {
+            for (int step = 0; step < 5; ++step) {
+                plain.round();
+                averaging.round();
+            }
+            oracle.step(round, plain.scored(0), 1.0);
+            QVERIFY(oracle.largestDifference(averaging.scored(0)) < 1e-5);
+            QVERIFY(averaging.scored(1) == averaging.scored(0));
+        }
+    }
+
     /// Otherwise, only gossip would profit from the average between two exchanges.
-    void localSgdAveragesItsOwnModelsAndTheMeanOfEachRound()
+    void onIidDataLocalSgdAlsoAveragesItsOwnModels()
     {
         constexpr int kPeriod = 25;
-        Rig rig(digitScenario({"protocol.id=local-sgd", "protocol.tau=25"}));
+        Rig rig(digitScenario({"protocol.id=local-sgd", "protocol.tau=25", "dataset.partition={}"}));
         SeenModels oracle;
         for (int step = 1; step < kPeriod; ++step) {
             rig.round();

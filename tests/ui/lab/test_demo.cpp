@@ -83,9 +83,9 @@ private Q_SLOTS:
                    shows(engineText(report::raceWinCounts(measured)));
         };
         user::click(page, "Next (Space)");
-        QVERIFY(shows("Ordinary PCs, one per factory"));
+        QVERIFY(shows("One ordinary PC per factory"));
         user::click(page, "Next (Space)");
-        QVERIFY(shows("Nobody waits for a cut link") && shows("You do not trust") && !shows("slowed for viewing"));
+        QVERIFY(shows("does not stop the others") && shows("You do not trust") && !shows("slowed for viewing"));
         QVERIFY(!user::control<QAbstractButton>(page, "Next (Space)").isEnabled());
         user::click(page, "Race it against other methods");
         demo.shownLab().control().setPace(5.0);
@@ -100,8 +100,8 @@ private Q_SLOTS:
             const std::optional<Transfer> spent = demo.shownLab().history().runs()[side]->toTarget();
             return spent ? spent->seconds : HUGE_VAL;
         };
-        QCOMPARE(shows("gossip was second in this race"), timeS(0) > timeS(1));
-        QCOMPARE(shows("gossip was first in this race"), timeS(0) < timeS(1));
+        QCOMPARE(shows("gossip lost this race"), timeS(0) > timeS(1));
+        QCOMPARE(shows("gossip won this race"), timeS(0) < timeS(1));
         QVERIFY(showsRaces(races.withoutLoss));  // One race does not change the headline.
 
         user::click(page, "5 The result");

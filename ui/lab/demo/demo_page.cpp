@@ -304,7 +304,7 @@ QLayout* DemoPage::makeFooter()
     auto* row = new QHBoxLayout;
     row->setSpacing(10);
     for (const QString& name : {tr("The problem"), tr("Alone"), tr("Together"), tr("Break it"), tr("The result"),
-                                tr("Why gossip"), tr("Race")}) {
+                                tr("Why gossip"), tr("Race (optional)")}) {
         const int index = int(m_scenes->buttons().size());
         auto* tab = new QPushButton(QStringLiteral("%1 %2").arg(index + 1).arg(name));
         setRole(tab, "pageTab");
@@ -473,10 +473,10 @@ QString DemoPage::liveRaceSentence()
         return tr("Live: a race with a fresh seed, which gossip may lose.");
     }
     if (raceFinishS(gossipRun) < raceFinishS(rivalRun)) {
-        return tr("Live: gossip was first in this race. Another may go the other way.");
+        return tr("Live: gossip won this race. Another may go the other way.");
     }
     if (raceFinishS(gossipRun) > raceFinishS(rivalRun)) {
-        return tr("Live: gossip was second in this race. Another may go the other way.");
+        return tr("Live: gossip lost this race. Another may go the other way.");
     }
     return tr("Live: this race was a tie.");
 }
@@ -484,9 +484,8 @@ QString DemoPage::liveRaceSentence()
 DemoPage::SceneTexts DemoPage::aloneTexts() const
 {
     if (const std::optional<DemoOutcome>& outcome = m_demo.outcome(DemoRun::alone)) {
-        return {
-            tr("Alone, the factories take %1 of the defects for good parts.").arg(compactPercentText(outcome->missed)),
-            tr("A red cross is a wrong answer: a missed defect, or a defect of the wrong kind.")};
+        return {tr("Alone, the factories miss %1 of the defects.").arg(compactPercentText(outcome->missed)),
+                tr("A red cross is a wrong answer: a missed defect, or a defect of the wrong kind.")};
     }
     return {tr("Alone, each factory learns only from its own images."),
             tr("Three models are training on this PC right now. A red cross is a wrong answer.")};
@@ -496,8 +495,7 @@ DemoPage::SceneTexts DemoPage::togetherTexts() const
 {
     const QString explanation = engineText(report::howGossipWorks());
     if (const std::optional<DemoOutcome>& outcome = m_demo.outcome(DemoRun::together)) {
-        return {tr("With gossip, they take %1 of the defects for good parts.").arg(compactPercentText(outcome->missed)),
-                explanation};
+        return {tr("With gossip, they miss %1 of the defects.").arg(compactPercentText(outcome->missed)), explanation};
     }
     return {tr("With gossip, the factories learn from each other."), explanation};
 }
@@ -515,7 +513,7 @@ DemoPage::SceneTexts DemoPage::sceneTexts()
     case DemoScene::breakIt:
         return {tr("What happens when a link or a PC fails?"), faultSentence()};
     case DemoScene::why:
-        return {tr("With gossip nobody waits, but it is not always the best choice."), {}};
+        return {tr("Gossip keeps going when something fails, but has its limits."), {}};
     case DemoScene::race:
         return {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))};
     case DemoScene::result:

@@ -44,12 +44,12 @@ QString demoLine(const QString& text, double size, const QColor& color = theme()
 
 QString argumentsHtml(const report::Section& arguments, const QColor& titleColor)
 {
-    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 16);
-    QString text = demoLine(engineText(arguments.title), 26, titleColor);
+    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 10);
+    QString text = demoLine(engineText(arguments.title), 24, titleColor);
     for (const report::Block& block : arguments.blocks) {
         const std::vector<LocalizedText>& item = std::get<report::Paragraph>(block).sentences;
-        text += spacer + demoLine(engineText(item.front()), 24, theme().ink);
-        text += demoLine(withUnbrokenUnits(engineText(item.back())), 21);
+        text += spacer + demoLine(engineText(item.front()), 22, theme().ink);
+        text += demoLine(withUnbrokenUnits(engineText(item.back())), 19);
     }
     return text;
 }
@@ -156,6 +156,7 @@ DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
     : QWidget(parent),
       m_demo(demo),
       m_cards(new MissRateCardsView(demo)),
+      m_costsTitle(makeDemoLabel()),
       m_pages(new QStackedLayout),
       m_save(new QPushButton(tr("Save the handout…")))
 {
@@ -170,11 +171,14 @@ DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
 
 QWidget* DemoResultView::makeResult()
 {
-    auto* costs = new QHBoxLayout;
-    costs->setContentsMargins(28, 0, 0, 16);
-    for (QLabel*& cost : m_costs) {
-        cost = makeDemoLabel();
-        costs->addWidget(cost, 1);
+    auto* costs = new QGridLayout;
+    costs->setContentsMargins(28, 0, 0, 6);
+    costs->setVerticalSpacing(0);
+    costs->addWidget(m_costsTitle, 0, 0);
+    for (int i = 0; i < std::ssize(m_costs); ++i) {
+        m_costs[std::size_t(i)] = makeDemoLabel();
+        costs->addWidget(m_costs[std::size_t(i)], 1, i);
+        costs->setColumnStretch(i, 1);
     }
     auto* result = new QWidget;
     auto* column = new QVBoxLayout(result);
@@ -237,6 +241,7 @@ void DemoResultView::refresh()
     }
     m_cards->setAccessibleName(missRateCardsText(ending->cards));
     m_cards->update();
+    m_costsTitle->setText(demoLine(engineText(ending->costsTitle), 22, curveColor(report::ColorRole::gossip)));
     for (std::size_t i = 0; i < m_costs.size(); ++i) {
         const report::MetricGroup::Item& cost = ending->costs.items[i];
         m_costs[i]->setText(demoLine(engineText(cost.value), 38, theme().ink) + demoLine(engineText(cost.name), 18));

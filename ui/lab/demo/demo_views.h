@@ -52,6 +52,7 @@ private:
 
     DemoSession& m_demo;
     QWidget* m_cards;
+    QLabel* m_costsTitle;
     std::array<QLabel*, 4> m_costs = {};
     std::array<QLabel*, 2> m_prosAndCons = {};
     QStackedLayout* m_pages;

@@ -135,6 +135,12 @@ bool GlobalAverage::accepts(const Message& message, std::size_t size) const
     return isUsableChunk(message, size);
 }
 
+// What a worker has learned since the last round is progress on IID data, and mostly drift on other data.
+bool GlobalAverage::averagesOnlySharedModels(const RunConstants& run) const
+{
+    return m_period == 1 || !run.hasIidData;
+}
+
 ProtocolState GlobalAverage::state() const
 {
     return {.synchronized = SynchronizedModels{
@@ -348,7 +354,7 @@ void GlobalAverage::applyMean(Worker& worker, const Operand& mean)
 void GlobalAverage::finishAverage(Worker& worker)
 {
     applyMean(worker, {m_work, m_learningRate});
-    if (hasSharedModel()) {
+    if (averagesOnlySharedModels(worker.run())) {
         worker.seeSharedModel();
     } else if (RunningAverage* average = worker.runningAverage()) {
         average->addMeanOfPeers(worker.parameters(), m_members->workers.size() - 1);

@@ -50,7 +50,7 @@ public:
     void receive(Worker& worker, Message message) override;
     void handle(Worker& worker, const Notice& notice) override;
     void sendState(Worker& worker, int to) override;
-    [[nodiscard]] bool hasSharedModel() const override { return m_period == 1; }
+    [[nodiscard]] bool averagesOnlySharedModels(const RunConstants& run) const override;
     [[nodiscard]] ProtocolState state() const override;
     void serialize(Archive& archive) override;
 

@@ -72,7 +72,7 @@ public:
     void receive(Worker& worker, Message message) override;
     void handle(Worker& worker, const Notice& notice) override;
     void sendState(Worker& worker, int rejoiner) override;
-    [[nodiscard]] bool hasSharedModel() const override { return true; }
+    [[nodiscard]] bool averagesOnlySharedModels(const RunConstants&) const override { return true; }
     [[nodiscard]] ProtocolState state() const override;
     void serialize(Archive& archive) override;
 
