@@ -30,7 +30,6 @@ CASES = {
     "full-speed": ("lab-full-speed", LENET, ["gosgd"]),
     "uneven-data": ("uneven-data", ["dataset.test_limit=2000"], ["gosgd", "gosgd-rr"]),
     "non-iid": (WHICH_PROTOCOL, [*TO_THE_END, NON_IID], ["gosgd", "local-sgd", "allreduce"]),
-    "non-iid-rare": (WHICH_PROTOCOL, [*TO_THE_END, NON_IID, *RARE], ["gosgd", "easgd", "local-sgd"]),
     "iid": (WHICH_PROTOCOL, [*TO_THE_END, *RARE], ["gosgd", "easgd", "local-sgd", "allreduce", "isolated"]),
 }
 
