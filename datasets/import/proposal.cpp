@@ -227,7 +227,10 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
     proposeWorkers(scenario, data);
 
     scenario.network = base.network;
-    applyRecipe(scenario, report.layout.kind == SourceKind::table, data.shape, data.train.count());
+    const bool isTable = report.layout.kind == SourceKind::table;
+    applyRecipe(scenario, isTable, data.shape, data.train.count());
+    // On images, it makes the workers good sooner; see resources/docs/results/running-average.md.
+    scenario.training.runningAverage = !isTable;
     scenario.evaluation.goal = 0.0;
     scenario.evaluation.metric = proposedMetric(report);
     return scenario;
@@ -244,6 +247,7 @@ Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
         defects = report.defectCount();
     }
     applyBackboneRecipe(scenario, defects);
+    scenario.training.runningAverage = false;
     return scenario;
 }
 

@@ -10173,7 +10173,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>%1は、この実行の途中では評価していません。</translation>
     </message>
     <message>
-        <source>Each worker uses a running average of the models it has seen.</source>
+        <source>Each uses a running average of the models it has seen.</source>
         <translation>各PCは、見てきたモデルの移動平均を使います。</translation>
     </message>
 </context>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads serial
+#include "datasets/catalog/catalog.h"
 #include "engine/core/checksum.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/remote/session/command_log.h"
@@ -79,7 +80,8 @@ std::unique_ptr<Run> startOn(PcRig& rig, const Scenario& scenario, const RunOpti
         }
     };
     rig.until([&] { return pretend(NodeState::idle), leader.status().connectedNames().size() == 2; });
-    auto started = std::async(std::launch::async, [&] { return leader.startRun(scenario, nullptr, options, always); });
+    const DatasetPtr data = scenario.workload == Workload::training ? *datasets::load(scenario.dataset) : nullptr;
+    auto started = std::async(std::launch::async, [&] { return leader.startRun(scenario, data, options, always); });
     rig.until([&] {
         pretend(NodeState::prepared);
         for (const Insider& insider : rig.insiders) {

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -314,12 +315,14 @@ void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) co
     }
 }
 
-/// Adds a thin dashed curve in the color of each run. That of the selected run names them all.
+/// Adds a thin dashed curve in the color of each run that has one. The first names them all.
 void ChartContents::addLatestModels(report::LineFigure& figure) const
 {
+    QString name = tr("latest models");
     for (const LabRunPtr& run : m_drawn) {
-        const QString name = run == m_selected ? tr("latest models") : QString();
-        add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, name));
+        if (!run->curves().latestScore.isEmpty()) {
+            add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, std::exchange(name, {})));
+        }
     }
 }
 

@@ -304,7 +304,7 @@ void LabCharts::refreshTools()
     m_pickedWorker->setVisible(picked && m_lab.history().selected());
     m_pickedWorker->setText(picked ? workerTitle(scenario, *picked) + QStringLiteral(" ×") : QString());
     m_eachWorker->setEnabled(m_lab.history().selected() != nullptr);
-    const auto hasLatestModels = [](const LabRunPtr& run) { return run->curves().latestScore.size() > 0; };
+    const auto hasLatestModels = [](const LabRunPtr& run) { return !run->curves().latestScore.isEmpty(); };
     m_latestModels->setVisible(std::ranges::any_of(m_lab.drawnRuns(), hasLatestModels));
     m_allCharts->setVisible(hasEnlargedChart());
 }

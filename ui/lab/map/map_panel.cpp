@@ -166,7 +166,7 @@ QString MapPanel::caption(std::optional<double> momentS) const
         return tr("A worker’s color is its value. Dots are messages.");
     }
     if (m_lab.shownScenario().usesRunningAverage()) {
-        return tr("Each worker uses a running average of the models it has seen.");
+        return tr("Each uses a running average of the models it has seen.");
     }
     if (m_map->shape() == MapLayout::Shape::classCard) {
         return tr("Each card shows which classes the worker has.");
