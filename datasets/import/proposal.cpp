@@ -247,7 +247,7 @@ Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
         defects = report.defectCount();
     }
     applyBackboneRecipe(scenario, defects);
-    scenario.training.runningAverage = false;
+    scenario.training.runningAverage = false;  // No gain has been measured for the head.
     return scenario;
 }
 

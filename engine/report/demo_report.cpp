@@ -130,12 +130,12 @@ Section gossipPros(const DemoRaces& races)
 {
     Section pros{{GOSSIP_TEXT("Why gossip, and not other joint training"), {}}, {}};
     addArgument(pros, GOSSIP_TEXT("One factory’s outage does not stop the others."),
-                {GOSSIP_TEXT("If a link is cut, they go on, and find together again by themselves. All-reduce, the "
-                             "usual method, stands still until the link is back, or needs a timeout."),
+                {GOSSIP_TEXT("If its link is cut, they go on, and it catches up when it returns. All-reduce, the usual "
+                             "method, stands still until then, or needs a timeout."),
                  {}});
     addArgument(pros, GOSSIP_TEXT("The slowest link or PC does not set the pace."),
-                {GOSSIP_TEXT("Nobody waits. In all-reduce, all wait for the slowest after every step. With %1, that "
-                             "took %2 of their time."),
+                {GOSSIP_TEXT("Nobody waits. In all-reduce, all wait for the slowest, again and again. On a poor link, "
+                             "with %1, that took %2 of their time."),
                  {raceNetwork(races.withLoss), waitedPercent(races.withLoss.allReduce)}});
     return pros;
 }
@@ -148,18 +148,20 @@ Section gossipCons(const DemoRaces& races)
     addArgument(cons, GOSSIP_TEXT("You do not trust your partners."),
                 {GOSSIP_TEXT("A model can reveal something about the images from which it has learned."), {}});
     addArgument(cons, GOSSIP_TEXT("A factory stays away for long."),
-                {GOSSIP_TEXT("The others then forget its defects. So when you study your own images on real PCs, "
-                             "Gossip Lab does wait for it."),
+                {GOSSIP_TEXT("The others then forget its defects. Unlike this demo, a study of your own images on real "
+                             "PCs therefore waits for it."),
                  {}});
     // The first network is the one that suits gossip, so a rival that keeps up even there says the most.
     for (const MeasuredRaces* each : {&races.withLoss, &races.withoutLoss}) {
         const MeasuredRaces::Rival& fastest =
             std::ranges::min(each->allReduce, each->localSgd, {}, &MeasuredRaces::Rival::timeToTargetS);
         if (verdictAgainst(fastest) != GossipVerdict::won) {
-            addArgument(cons, GOSSIP_TEXT("You want the shortest training time."),
-                        {GOSSIP_TEXT("Waiting can pay, by saving steps. With %1, %2 needed %3, and gossip %4."),
-                         {raceNetwork(*each), racerName(fastest), meanRaceTime(fastest, *each),
-                          meanRaceTime(each->gossip, *each)}});
+            addArgument(
+                cons, GOSSIP_TEXT("You want the shortest training time."),
+                {GOSSIP_TEXT(
+                     "PCs that wait for each other learn more from each step. With %1, %2 needed %3, and gossip %4."),
+                 {raceNetwork(*each), racerName(fastest), meanRaceTime(fastest, *each),
+                  meanRaceTime(each->gossip, *each)}});
             break;
         }
     }
@@ -293,8 +295,10 @@ Document demoHandout(const DemoEnding& ending, const DemoRaces& races)
                       .date = formatLocalDate(std::chrono::system_clock::now()),
                       .scenario = scenario};
     addParagraph(document.blocks, Paragraph::Kind::heading, {{GOSSIP_TEXT("How it works"), {}}});
-    addParagraph(document.blocks, Paragraph::Kind::plain,
-                 {{GOSSIP_TEXT("The images may not leave their factory."), {}}, howGossipWorks()});
+    addParagraph(
+        document.blocks, Paragraph::Kind::plain,
+        {{GOSSIP_TEXT("Each factory has seen only its own kinds of defect, and the images may not leave it."), {}},
+         howGossipWorks()});
     for (const Section& section : gossipProsAndCons(races)) {
         addSection(document.blocks, section);
     }

@@ -35,8 +35,8 @@ struct DemoEnding {
 
 DemoEnding demoEnding(const DemoOutcome& alone, const DemoOutcome& together);
 
-/// Says why to choose gossip and not any joint training, and then when gossip does not help. Each block is a list item
-/// with a heading and its explanation.
+/// Says why to choose gossip and not other joint training, and then when gossip does not help. Each block is a list
+/// item with a heading and its explanation.
 std::array<Section, 2> gossipProsAndCons(const DemoRaces& races);
 
 /// Returns \p ending and gossipProsAndCons() as a document of one page.

@@ -34,7 +34,7 @@ void LastCompleteModel::update(const GroupSnapshot& snapshot)
     }
 }
 
-/// Drops the past period that ended soonest after the one before it, because their models differ the least.
+/// Drops the past period that followed its predecessor most closely, because their models differ the least.
 void LastCompleteModel::dropClosestPeriod()
 {
     std::vector<double> gapsS;

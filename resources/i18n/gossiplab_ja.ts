@@ -8090,16 +8090,8 @@
         <translation>1つの工場の障害で、ほかは止まりません。</translation>
     </message>
     <message>
-        <source>If a link is cut, they go on, and find together again by themselves. All-reduce, the usual method, stands still until the link is back, or needs a timeout.</source>
-        <translation>回線が切れても学習を続け、復旧すると自動的に合流します。一般的なAll-reduceは、回線が戻るまで止まるか、タイムアウトの設定が必要です。</translation>
-    </message>
-    <message>
         <source>The slowest link or PC does not set the pace.</source>
         <translation>遅い回線やPCに引きずられません。</translation>
-    </message>
-    <message>
-        <source>Nobody waits. In all-reduce, all wait for the slowest after every step. With %1, that took %2 of their time.</source>
-        <translation>誰も待ちません。All-reduceでは、毎ステップ全員が最も遅いPCを待ちます。%1では、待ち時間が%2を占めました。</translation>
     </message>
     <message>
         <source>You can collect the images in one place.</source>
@@ -8108,14 +8100,6 @@
     <message>
         <source>A factory stays away for long.</source>
         <translation>工場が長く離脱する場合。</translation>
-    </message>
-    <message>
-        <source>The others then forget its defects. So when you study your own images on real PCs, Gossip Lab does wait for it.</source>
-        <translation>ほかの工場は、その工場の不良を忘れていきます。そのため、実際のPCで自社の画像を評価するときは、復旧を待ちます。</translation>
-    </message>
-    <message>
-        <source>Waiting can pay, by saving steps. With %1, %2 needed %3, and gossip %4.</source>
-        <translation>待つ方式は少ないステップで学べます。%1では、%2は%3、ゴシップ方式は%4でした。</translation>
     </message>
     <message>
         <source>With %1, gossip is close to %2 and loses to %3.</source>
@@ -8130,16 +8114,32 @@
         <translation>かかったコスト</translation>
     </message>
     <message>
-        <source>The images may not leave their factory.</source>
-        <translation>画像は工場の外に持ち出せません。</translation>
-    </message>
-    <message>
         <source>The final %1 of the running average is %2.</source>
         <translation>移動平均の最終的な%1は%2です。</translation>
     </message>
     <message>
         <source>The mean %1 of the workers&apos; running averages is %2 (lowest: %3).</source>
         <translation>各PCのモデル（移動平均）の%1は平均%2（最低%3）です。</translation>
+    </message>
+    <message>
+        <source>If its link is cut, they go on, and it catches up when it returns. All-reduce, the usual method, stands still until then, or needs a timeout.</source>
+        <translation>回線が切れてもほかの工場は学習を続け、復旧した工場は追いつきます。一般的なAll-reduceは、回線が戻るまで止まるか、タイムアウトの設定が必要です。</translation>
+    </message>
+    <message>
+        <source>Nobody waits. In all-reduce, all wait for the slowest, again and again. On a poor link, with %1, that took %2 of their time.</source>
+        <translation>誰も待ちません。All-reduceでは、全員が最も遅いPCを何度も待ちます。品質の低い回線（%1）では、待ち時間が%2を占めました。</translation>
+    </message>
+    <message>
+        <source>The others then forget its defects. Unlike this demo, a study of your own images on real PCs therefore waits for it.</source>
+        <translation>ほかの工場は、その工場の不良を忘れていきます。そのため、実際のPCで自社の画像を評価するときは、このデモと異なり復旧を待ちます。</translation>
+    </message>
+    <message>
+        <source>PCs that wait for each other learn more from each step. With %1, %2 needed %3, and gossip %4.</source>
+        <translation>互いを待つ方式は、1ステップで多くを学べます。%1では、%2は%3、ゴシップ方式は%4でした。</translation>
+    </message>
+    <message>
+        <source>Each factory has seen only its own kinds of defect, and the images may not leave it.</source>
+        <translation>各工場には自工場の不良の画像しかなく、画像は持ち出せません。</translation>
     </message>
 </context>
 <context>
