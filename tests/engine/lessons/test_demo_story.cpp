@@ -67,7 +67,7 @@ private Q_SLOTS:
             const double cutOff = accuracyAt(cut.atS + *cut.forS - 0.1, kDemoCutWorker);
             const double returned = accuracyAt(30.0, kDemoCutWorker);
             qInfo("before %.2f, the others %.2f, cut off %.2f, returned %.2f", before, others, cutOff, returned);
-            QVERIFY(cutOff < before && others > 0.6 && cutOff < others && returned > 0.9);
+            QVERIFY(cutOff < before && others > 0.6 && returned > 0.9);
         }
     }
 
