@@ -287,9 +287,6 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
         planWorkers(snapshot, pending);
         planWatchedWorkers(snapshot, pending);
-        if (m_testsLatestModels) {
-            planLatestModels(snapshot, pending);
-        }
         if (hasAllModels && !onlyValidates(pending)) {
             listIslands(snapshot, m_scenario, pending.record);
             planOutputModel(snapshot, pending);
@@ -363,23 +360,37 @@ void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending
 {
     const std::size_t limit = pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : m_maxScoredWorkers;
     pending.sample = sampleWorkers(snapshot, m_scenario.workers.groups, limit);
+    pending.workers = planSample(snapshot.living, snapshot.scoredModels(), pending.sample,
+                                 [&](int worker, const FlatArray& model) { return planModel(worker, model, pending); });
+    if (m_testsLatestModels) {
+        const EvaluateOptions options{.samples = pending.scope == Scope::whole ? 0 : m_scenario.evaluation.samples};
+        pending.latest =
+            planSample(snapshot.living, snapshot.latestModels(), pending.sample, [&](int worker, const FlatArray& model) {
+                return PlannedModel{.worker = worker, .test = pending.job->add(model, options)};
+            });
+    }
+}
+
+/// Lets \p plan add those of the \p models of the \p living workers that belong to \p sample.
+std::vector<Recorder::PlannedModel> Recorder::planSample(const std::vector<int>& living,
+                                                         const std::vector<FlatArray>& models,
+                                                         const WorkerSample& sample, const ModelPlanner& plan)
+{
+    std::vector<PlannedModel> planned;
     const FlatArray* previous = nullptr;
-    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
-        const int worker = snapshot.living[i];
-        if (!pending.sample.contains(worker)) {
+    for (std::size_t i = 0; i < living.size(); ++i) {
+        const int worker = living[i];
+        if (!sample.contains(worker)) {
             continue;
         }
-        const FlatArray& model = snapshot.scoredModels()[i];
         // The workers of a synchronous protocol hold the same model, which is evaluated only once.
-        if (previous != nullptr && model == *previous) {
-            PlannedModel same = pending.workers.back();
-            same.worker = worker;
-            pending.workers.push_back(same);
-        } else {
-            pending.workers.push_back(planModel(worker, model, pending));
-        }
-        previous = &model;
+        const bool isSameModel = previous != nullptr && models[i] == *previous;
+        PlannedModel next = isSameModel ? planned.back() : plan(worker, models[i]);
+        next.worker = worker;
+        planned.push_back(next);
+        previous = &models[i];
     }
+    return planned;
 }
 
 /// Plans the evaluation of the live workers that keepEvaluating() has named and planWorkers() has left out.
@@ -391,25 +402,6 @@ void Recorder::planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& 
         if (m_watchedWorkers.contains(worker) && !pending.sample.contains(worker)) {
             pending.watched.push_back(planModel(worker, snapshot.scoredModels()[i], pending));
         }
-    }
-}
-
-void Recorder::planLatestModels(const GroupSnapshot& snapshot, PendingRecord& pending) const
-{
-    const int samples = pending.scope == Scope::whole ? 0 : m_scenario.evaluation.samples;
-    const FlatArray* previous = nullptr;
-    std::size_t index = 0;
-    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
-        const int worker = snapshot.living[i];
-        if (!pending.sample.contains(worker)) {
-            continue;
-        }
-        const FlatArray& model = snapshot.latestModels()[i];
-        if (previous == nullptr || model != *previous) {
-            index = pending.job->add(model, {.samples = samples});
-        }
-        pending.latest.push_back({.worker = worker, .test = index});
-        previous = &model;
     }
 }
 

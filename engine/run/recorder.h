@@ -19,6 +19,7 @@
 #include <memory>
 #include <set>
 #include <utility>
+#include <functional>
 
 namespace gossip {
 
@@ -100,6 +101,7 @@ private:
         std::optional<std::size_t> test = {};
         std::optional<std::size_t> validation = {};
     };
+    using ModelPlanner = std::function<PlannedModel(int worker, const FlatArray& model)>;
     /// A record that awaits its evaluation.
     struct PendingRecord {
         Record record;
@@ -133,8 +135,10 @@ private:
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
     void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
+    [[nodiscard]] static std::vector<PlannedModel> planSample(const std::vector<int>& living,
+                                                              const std::vector<FlatArray>& models,
+                                                              const WorkerSample& sample, const ModelPlanner& plan);
     void planWatchedWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
-    void planLatestModels(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     void enterIntoRow(const PlannedModel& planned, PendingRecord& pending) const;
     [[nodiscard]] std::vector<ScoredModel> enterWorkerScores(PendingRecord& pending) const;

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
+#include <ranges>
 
 namespace gossip::ui {
 
@@ -315,13 +316,13 @@ void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) co
     }
 }
 
-/// Adds a thin dashed curve in the color of each run that has one. The first names them all.
+/// Adds a thin dashed curve in the color of each run that has one. Only one is named, if possible the selected run's.
 void ChartContents::addLatestModels(report::LineFigure& figure) const
 {
     QString name = tr("latest models");
-    for (const LabRunPtr& run : m_drawn) {
+    for (const LabRunPtr& run : m_drawn | std::views::reverse) {
         if (!run->curves().latestScore.isEmpty()) {
-            add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, std::exchange(name, {})));
+        add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, std::exchange(name, {})));
         }
     }
 }

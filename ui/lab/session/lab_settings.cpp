@@ -13,6 +13,7 @@
 #include "ui/lab/session/run_texts.h"
 
 #include <QSettings>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -166,6 +167,26 @@ Result<LabSettings::State> LabSettings::withProtocol(const std::string& id) cons
     return next;
 }
 
+Result<LabSettings::State> LabSettings::withKey(const std::string& path, const std::string& json) const
+{
+    if (path == "dataset.id") {  // Wherever data are chosen, they bring their recipe.
+        return withData(QString::fromStdString(json).remove(u'"').toStdString());
+    }
+    State next = m_state;
+    GOSSIP_TRY_ASSIGN(next.document, withField(document(), path, json));
+    if (path == kWorkerCountKey) {
+        return withWorkers(next.document.scenario().workers.count);
+    }
+    return next;
+}
+
+Result<LabSettings::State> LabSettings::withNetwork(const MeasuredNetwork& network) const
+{
+    GOSSIP_TRY_ASSIGN(State next, withWorkers(network.workers));
+    GOSSIP_TRY_ASSIGN(next.document, next.document.with(settingsFor(network, next.document.scenario())));
+    return next;
+}
+
 QString LabSettings::whyNoEffect(const std::string& path) const
 {
     const std::optional<LocalizedText> reason = gossip::whyNoEffect(scenario(), path);
@@ -202,23 +223,11 @@ QString LabSettings::setField(const std::string& path, const std::string& json)
     if (const QString reason = whyNoEffect(path); !reason.isEmpty()) {
         return reason;
     }
-    if (path == "dataset.id") {  // Wherever data are chosen, they bring their recipe.
-        const Result<State> next = withData(QString::fromStdString(json).remove(u'"').toStdString());
-        if (!next) {
-            return engineText(next.error());
-        }
-        setState(*next);
-        return {};
+    const Result<State> next = withKey(path, json);
+    if (!next) {
+        return engineText(next.error());
     }
-    const ScenarioDocument base = path == kWorkerCountKey ? unresized() : m_state.document;
-    const Result<ScenarioDocument> edited = withField(base, path, json);
-    if (!edited) {
-        return engineText(edited.error());
-    }
-    m_state.document = *edited;
-    if (path == kWorkerCountKey) {
-        m_state.unresized = base;
-    }
+    m_state = *next;
     if (const std::optional<Fault> command = settingCommand(scenario(), path)) {
         Q_EMIT liveKeyChanged(*command);
     } else {
@@ -229,18 +238,12 @@ QString LabSettings::setField(const std::string& path, const std::string& json)
 
 QString LabSettings::setNetwork(const MeasuredNetwork& network)
 {
-    const Scenario before = scenario();
-    const bool isResized = network.workers != before.workers.count;
-    const ScenarioDocument base = isResized ? unresized() : m_state.document;
-    const Result<ScenarioDocument> edited = base.with(settingsFor(network, before));
-    if (!edited) {
-        return engineText(edited.error());
+    const Result<State> next = withNetwork(network);
+    if (!next) {
+        return engineText(next.error());
     }
-    m_state.document = *edited;
-    if (isResized) {
-        m_state.unresized = base;
-    }
-    for (const std::string& key : differingKeys(edited->scenario(), before)) {
+    const State before = std::exchange(m_state, *next);
+    for (const std::string& key : differingKeys(scenario(), before.document.scenario())) {
         if (const std::optional<Fault> command = settingCommand(scenario(), key)) {
             Q_EMIT liveKeyChanged(*command);
         }

@@ -91,6 +91,8 @@ Q_SIGNALS:
     void liveKeyChanged(const gossip::Fault& command);
 
 private:
+    [[nodiscard]] Result<State> withKey(const std::string& path, const std::string& json) const;
+    [[nodiscard]] Result<State> withNetwork(const MeasuredNetwork& network) const;
     [[nodiscard]] bool canRivalUse(const std::string& path) const;
     [[nodiscard]] ScenarioDocument unresized() const;
     [[nodiscard]] Result<State> resizedFrom(const Result<ScenarioDocument>& base, int count) const;
