@@ -31,6 +31,19 @@ Result<void> writeFileIn(const std::string& folder, const std::string& name, con
     return platform::writeFileAtomically((fs::path(folder) / name).string(), text);
 }
 
+/// Returns true if \p folder has a stored plan that lacks \p key.
+bool hasPlanWithout(const char* key, const std::string& folder)
+{
+    const Result<Json> stored = parseStrictJson(readDocumentIn(folder, kPlanFile).value_or(""));
+    return stored && stored->contains("experiment") && !stored->contains(key);
+}
+
+/// Returns true if \p plan, which \p folder holds, is a search by the rules of version 3.
+bool isEarlierSearch(const ComparisonPlan& plan, const std::string& folder)
+{
+    return plan.searches && hasPlanWithout(compare::kSearchRulesKey, folder);
+}
+
 }  // namespace
 
 bool isComparisonFolder(const std::string& folder)
@@ -43,10 +56,21 @@ std::string trialFolder(const std::string& folder, const Trial& run)
     return (fs::path(folder) / "runs" / run.name).string();
 }
 
-bool compare::isOfEarlierVersion(const std::string& folder)
+Result<void> compare::checkCanContinue(const std::string& folder)
 {
-    const Result<Json> stored = parseStrictJson(readDocumentIn(folder, kPlanFile).value_or(""));
-    return stored && stored->contains("experiment") && !stored->contains(kNetworkModelKey);
+    if (hasPlanWithout(kNetworkModelKey, folder)) {
+        return error(
+            GOSSIP_TEXT("%1 holds a comparison of version 3.0, which simulated the network differently. It can "
+                        "be viewed and exported, but not continued; start it again in another folder."),
+            {folder});
+    }
+    const Result<ComparisonPlan> plan = readPlan(folder);
+    if (plan && isEarlierSearch(*plan, folder)) {
+        return error(GOSSIP_TEXT("%1 holds a search of version 3.1, which had other rules. It can be viewed and "
+                                 "exported, but not continued; start it again in another folder."),
+                     {folder});
+    }
+    return {};
 }
 
 Result<ComparisonPlan> compare::readPlan(const std::string& folder)
@@ -74,7 +98,10 @@ Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
 {
     ComparisonOutcome outcome;
     GOSSIP_TRY_ASSIGN(outcome.plan, compare::readPlan(folder));
-    if (outcome.plan.searches && compare::isOfEarlierVersion(folder)) {
+    if (isEarlierSearch(outcome.plan, folder)) {
+        if (!hasPlanWithout(compare::kNetworkModelKey, folder)) {  // Its result runs had no validation set.
+            GOSSIP_TRY_ASSIGN(outcome.plan.scenario, outcome.plan.scenario.with({"dataset.split.validation_share=0"}));
+        }
         GOSSIP_TRY(compare::adoptEarlierTuning(outcome.plan, folder));
     }
     compare::RowReader reader;

@@ -8,8 +8,8 @@
 /// The files of a comparison's folder, apart from its runs.
 namespace gossip::compare {
 
-/// Returns true if \p folder holds a comparison of version 3.0, whose runs were made with another model of the network.
-bool isOfEarlierVersion(const std::string& folder);
+/// Fails if \p folder holds a comparison of an earlier version whose runs would not fit those of this one.
+Result<void> checkCanContinue(const std::string& folder);
 
 /// Reads the plan in a comparison's folder, with the runs of its first round.
 Result<ComparisonPlan> readPlan(const std::string& folder);

@@ -69,12 +69,7 @@ Result<void> Comparison::Impl::joinFolder(const ComparisonPlan& wanted)
 /// Continues with the plan in the folder. It must equal \p wanted, except that a resumed comparison may add seeds.
 Result<void> Comparison::Impl::adoptPlan(const ComparisonPlan& wanted)
 {
-    if (compare::isOfEarlierVersion(m_options.folder)) {
-        return error(
-            GOSSIP_TEXT("%1 holds a comparison of version 3.0, which simulated the network differently. It can "
-                        "be viewed and exported, but not continued; start it again in another folder."),
-            {m_options.folder});
-    }
+    GOSSIP_TRY(compare::checkCanContinue(m_options.folder));
     const Error otherSettings =
         error(GOSSIP_TEXT("%1 holds a comparison with other settings; choose another folder"), {m_options.folder});
     Result<ComparisonPlan> stored = compare::readPlan(m_options.folder);
@@ -340,8 +335,7 @@ void Comparison::Impl::executeRun(std::size_t run)
     const auto onProgress = [&](Run& running, const RunUpdate& update) {
         recordProgress(run, running, update, target);
     };
-    const std::optional<double> cutoffS = plan()->runs[run].cutoffS;
-    recordResult(run, compare::runToEnd(std::move(*started), onProgress, m_stop.get_token(), cutoffS));
+    recordResult(run, compare::runToEnd(std::move(*started), onProgress, m_stop.get_token()));
 }
 
 /// Updates the row of an active run, and stops the run if the comparison has failed.

@@ -20,7 +20,8 @@ std::optional<Trial> chosenTrialIn(const ComparisonPlan& plan, CellsByColumn cel
     Trial read;
     const bool isReadable = parseCsvField(cells["seed"], read.seed) &&
                             parseCsvField(cells[kLearningRateKey], read.tuned.learningRate) &&
-                            parseCsvField(cells["exchange_rate"], read.tuned.exchangeRate);
+                            parseCsvField(cells["exchange_rate"], read.tuned.exchangeRate) &&
+                            parseCsvField(cells["coupling"], read.tuned.coupling);
     if (!isReadable || cells["chosen"] != "1") {
         return std::nullopt;
     }

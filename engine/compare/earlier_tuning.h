@@ -5,7 +5,7 @@
 
 #include <string>
 
-/// Opens the tuned comparisons of version 3.0, whose search no longer exists.
+/// Opens the tuned comparisons of version 3, whose searches no longer exist.
 namespace gossip::compare {
 
 /// Turns the stored \p plan into one without a search, whose runs are those that runs.csv in \p folder marks as chosen.

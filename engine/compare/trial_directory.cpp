@@ -3,6 +3,7 @@
 
 #include "engine/compare/comparison.h"
 #include "engine/compare/dataset_cache.h"
+#include "engine/compare/search/search_space.h"
 #include "engine/compare/trial_metrics.h"
 #include "engine/core/elapsed.h"
 #include "engine/core/json/json_document.h"
@@ -40,14 +41,6 @@ std::string scenarioIdentity(Scenario scenario)
     return toEffectiveJson(withoutFolders(std::move(scenario)));
 }
 
-/// Returns true if \p run was stopped because it had reached its cutoff, which is its regular end.
-bool wasCutOff(const Summary& summary, const Trial& run)
-{
-    constexpr double kRoundingS = 1e-6;
-    return summary.outcome == RunState::stopped && run.cutoffS &&
-           summary.final.metrics.timeS >= *run.cutoffS - kRoundingS;
-}
-
 /// Returns true if a failure to resume says nothing against the checkpoint, which must then be kept for a later
 /// attempt.
 bool isPassingObstacle(FailureKind kind)
@@ -65,11 +58,7 @@ TrialDirectory::TrialDirectory(const std::string& comparisonFolder, const Compar
 
 Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
 {
-    std::optional<SummaryFile> file = readSummaryFile(m_folder);
-    if (file && wasCutOff(file->summary, m_plan.runs[m_run])) {
-        file->summary.outcome = RunState::finished;
-        file->summary.stoppedBy = StoppedBy::seconds;
-    }
+    const std::optional<SummaryFile> file = readSummaryFile(m_folder);
     // A run that was stopped or met an error has a summary too, but it is still to be resumed or repeated.
     if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == StoppedBy::error) {
         return std::optional<TrialResult>();
@@ -99,6 +88,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
                        .writesLocalModels = false,
                        .writesBackbone = false,
                        .testsOnlyAtEnd = isTuning,
+                       .search = searchLimitsOf(m_plan, m_plan.runs[m_run], scenario),
                        .horizonS = 0.0,
                        .document = m_plan.scenario};
     const RunFolderState before = runFolderState(m_folder);
@@ -142,7 +132,7 @@ Result<std::optional<TrialResult>> RowReader::read(const ComparisonPlan& plan, s
 }
 
 Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
-                 const std::stop_token& stop, std::optional<double> cutoffS)
+                 const std::stop_token& stop)
 {
     const std::unique_ptr<Run> owned = std::move(run);
     const std::stop_callback onStop(stop, [&owned] { owned->requestStop(); });
@@ -154,13 +144,8 @@ Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const 
         owned->drain(update);
         onProgress(*owned, update);
         untilS = std::max(untilS, update.status.timeS) + slice;  // A resumed run does not start at time 0.
-        untilS = std::min(untilS, cutoffS.value_or(untilS));
         const Steady::time_point began = Steady::now();
         isRunning = owned->runUntil(untilS);
-        if (isRunning && untilS == cutoffS) {
-            owned->requestStop();
-            break;
-        }
         // The slice of simulated time grows or shrinks until it takes about one progress interval of real time.
         slice *= std::clamp(kProgressIntervalS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
     }

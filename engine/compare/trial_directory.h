@@ -51,8 +51,7 @@ private:
 /// Advances a run that was started with a horizon of 0 until it has ended and released its folder.
 /// \param onProgress  Called at the start and then about ten times a second, until the final evaluation begins.
 /// \param stop  Stops the run at once, also during that evaluation.
-/// \param cutoffS  Stops the run at exactly this time on its clock.
 Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
-                 const std::stop_token& stop = {}, std::optional<double> cutoffS = {});
+                 const std::stop_token& stop = {});
 
 }  // namespace gossip::compare

@@ -122,6 +122,21 @@ std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metri
     return curve;
 }
 
+const CurvePoint& arrivalAt(double accuracy, const std::vector<CurvePoint>& curve)
+{
+    const CurvePoint* previous = nullptr;
+    for (const CurvePoint& point : curve) {
+        if (!std::isfinite(point.accuracy)) {
+            continue;
+        }
+        if (previous != nullptr && std::min(previous->accuracy, point.accuracy) >= accuracy) {
+            return *previous;
+        }
+        previous = &point;
+    }
+    return curve.back();
+}
+
 std::string trialsCsv(const ComparisonPlan& plan, const std::vector<TrialResult>& rows)
 {
     std::vector<std::string> columns = trialLabelNames(plan);
@@ -190,8 +205,8 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
             row.curve.push_back(curvePointOf(record, metric));
             row.score = accuracy;
             takeEvaluation(row, metrics, metric);
-            target.add(record);
         }
+        target.add(record);
     }
     if (const std::optional<MetricsRow> reached = target.reached()) {
         row.timeToTargetS = reached->timeS;
@@ -242,6 +257,7 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     }
     row.notes = shortfallNotes(scenario, summary);
     row.data = summary.data;
+    row.modelParameters = summary.modelParameters;
     if (summary.sendAttempts.all > 0) {
         row.blockedShare = double(summary.sendAttempts.blocked) / double(summary.sendAttempts.all);
     }

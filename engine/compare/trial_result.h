@@ -29,6 +29,10 @@ struct CurvePoint {
 /// Returns one point per record. The first record must be that of the start.
 std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric);
 
+/// Returns the first of two evaluations in a row that have \p accuracy, or else the last point of \p curve, which must
+/// not be empty.
+const CurvePoint& arrivalAt(double accuracy, const std::vector<CurvePoint>& curve);
+
 /// One run of a comparison. Once it has ended, this is read from its folder and is a row of the comparison's table.
 /// Until then it has the latest values. A metric is nullopt if the run does not have it.
 struct TrialResult {
@@ -47,7 +51,7 @@ struct TrialResult {
     std::optional<double> bytesSent;
     std::optional<double> waitedS;      ///< Time spent waiting for others, averaged over the workers.
     std::optional<double> waitedShare;  ///< The same as a fraction of the training time.
-    /// These four are set once the next evaluation has confirmed the target. Time and bytes are counted like `timeS`.
+    /// These four are set once a later evaluation has confirmed the target. Time and bytes are counted like `timeS`.
     std::optional<double> timeToTargetS;
     std::optional<double> bytesToTarget;
     std::optional<double> messagesToTarget;
@@ -75,7 +79,8 @@ struct TrialResult {
     std::vector<LocalizedText> notes;       ///< See shortfallNotes().
     std::uint64_t messagesDelivered = 0;
     std::uint64_t messagesLost = 0;
-    std::string data;            ///< Summary::data
+    std::string data;  ///< Summary::data
+    std::size_t modelParameters = 0;
     double blockedShare = 0.0;   ///< The fraction of the attempts to send for which the link had no room.
     std::string busiestReplica;  ///< The replica that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestReplicaBytes;

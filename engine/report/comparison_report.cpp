@@ -263,7 +263,7 @@ std::optional<LocalizedText> qualityCell(const ComparisonResult& result, const V
 LocalizedText variantMeansNote(const ComparisonResult& result)
 {
     if (endsAtTarget(result)) {
-        return {GOSSIP_TEXT("Means over the seeds. A run ends when two tests in a row meet the target."), {}};
+        return {GOSSIP_TEXT("Means over the seeds. A run ends once the target has held through an exchange."), {}};
     }
     if (result.quality() == Quality::score) {
         return {GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
@@ -336,9 +336,9 @@ Table variantTable(const ComparisonResult& result)
     }
     addColumn({GOSSIP_TEXT("Exchange rate"), {}},
               [&](const VariantResult& variant) { return exchangeRateText(result, variant); });
-    // Without a search, only the comparisons of version 3.0 have tuned values.
+    // Without a search, only the comparisons of version 3 have tuned values.
     addColumn({GOSSIP_TEXT("Tuned setting"), {}},
-              [](const VariantResult& variant) { return tunedValuesLabel(variant.firstRun); });
+              [](const VariantResult& variant) { return tunedValuesLabel(variant); });
     return table;
 }
 
@@ -400,13 +400,16 @@ std::vector<LocalizedText> variantWarnings(const ComparisonResult& result)
 Blocks comparisonOverview(const ComparisonResult& result)
 {
     const auto isMeasured = [](const VariantResult& variant) { return variant.runs > 0; };
-    const bool hasRuns =
-        std::ranges::any_of(result.variants, isMeasured) || std::ranges::any_of(result.points, isMeasured);
+    const bool hasRuns = std::ranges::any_of(result.variants, isMeasured) || !result.tuning.empty();
     Figure chart = HeatMap();  // An empty heat map is blank.
     if (hasRuns) {
         chart = variantFigures(result).front();
     }
-    Blocks blocks{Paragraph{Paragraph::Kind::headline, result.headline()}, FigureRow{{chart}}, variantTable(result)};
+    Blocks blocks{Paragraph{Paragraph::Kind::headline, result.headline()}, FigureRow{{chart}}};
+    if (result.plan.tooFewDefects) {
+        return blocks;
+    }
+    blocks.emplace_back(variantTable(result));
     addParagraph(blocks, Paragraph::Kind::warning, variantWarnings(result));
     addParagraph(blocks, Paragraph::Kind::note, result.notes);
     return blocks;

@@ -188,6 +188,9 @@ Document buildRunReport(const RunReportData& run)
 Result<ComparisonResult> readComparisonResult(const std::string& folder)
 {
     GOSSIP_TRY_ASSIGN(const ComparisonOutcome outcome, readComparisonFolder(folder));
+    if (outcome.plan.tooFewDefects) {
+        return error(GOSSIP_TEXT("%1 has no runs to report, because there were too few defects to choose."), {folder});
+    }
     if (outcome.rows.empty()) {
         return error(GOSSIP_TEXT("No run in %1 has finished yet; there is nothing to report."), {folder});
     }
@@ -197,7 +200,7 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder)
 /// Returns the variant whose first run supplies the faults and the environment of a comparison's report.
 const VariantResult& featuredVariant(const ComparisonResult& result)
 {
-    return result.variants[result.recommended.value_or(result.leader.value_or(0))];
+    return result.variants[result.leader.value_or(0)];
 }
 
 /// Returns the settings in which the variants differ from the scenario, and the parameters of their protocols.
@@ -259,9 +262,9 @@ Section comparisonResultsSection(const ComparisonResult& result, const std::vect
 }
 
 /// Appends what a manager needs besides the headline. It fits on the first page.
-void addSearchResult(Blocks& blocks, const ComparisonResult& result, std::size_t modelParameters)
+void addSearchResult(Blocks& blocks, const ComparisonResult& result)
 {
-    blocks.emplace_back(assumptionsTable(result, modelParameters));
+    blocks.emplace_back(assumptionsTable(result));
     blocks.emplace_back(FigureRow{{searchFigure(result)}});
     blocks.emplace_back(recommendationTable(result));
     addParagraph(blocks, Paragraph::Kind::note, result.notes);
@@ -337,7 +340,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                                                     .settings = plan.hasLargerModel ? 1 : result.variants.size(),
                                                     .isSynthetic = isSynthetic(scenario)});
     if (plan.searches) {
-        addSearchResult(blocks, result, run ? run->summary.modelParameters : 0);
+        addSearchResult(blocks, result);
         addSection(blocks, limitations);  // A manager should read them, and has no use for the settings.
         addSection(blocks, protocolsSection(result));
     } else {

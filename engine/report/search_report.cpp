@@ -20,63 +20,119 @@ std::string searchTarget(const ComparisonResult& result)
     return formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
 }
 
-/// Returns nullopt for a point that has no place on the chart, whose traffic axis is logarithmic.
-std::optional<Marker> markerOfPoint(const ComparisonResult& result, std::size_t index, ColorRole colorRole)
+bool variesKey(const ComparisonResult& result, const std::string& prefix)
 {
-    const VariantResult& point = result.points[index];
-    const std::optional<Estimate> value = result.rankedValueOf(point);
-    const double bytes = result.trafficOf(point).value_or(Estimate()).mean;
+    return std::ranges::any_of(result.plan.keys, [&prefix](const std::string& key) { return key.starts_with(prefix); });
+}
+
+std::string modelSizeText(const ComparisonResult& result)
+{
+    return formatBytes(double(sizeof(float) * result.modelParameters));
+}
+
+/// Returns nullopt for a finalist that has no place on the chart, whose traffic axis is logarithmic.
+std::optional<Marker> markerOfFinalist(const ComparisonResult& result, std::size_t index, ColorRole colorRole)
+{
+    const VariantResult& finalist = result.finalists[index];
+    const std::optional<Estimate> value = result.rankedValueOf(finalist);
+    const double bytes = result.trafficOf(finalist).value_or(Estimate()).mean;
     if (!value || bytes <= 0.0) {
         return std::nullopt;
     }
-    LocalizedText label = exchangeRateLabel(point.firstRun).value_or(LocalizedText());
-    if (result.ranksByTime && point.reached < point.runs) {
-        label = {GOSSIP_TEXT("%1 (reached in %2 of %3 runs)"),
-                 {label, std::to_string(point.reached), std::to_string(point.runs)}};
+    Marker marker{.point = {bytes, value->mean, value->interval}, .colorRole = colorRole, .item = int(index)};
+    if (!result.advice) {
+        return marker;
     }
-    return Marker{.point = {bytes, value->mean, value->interval},
-                  .colorRole = colorRole,
-                  .label = label,
-                  .isRinged = result.isRecommended(point),
-                  .item = int(index)};
+    const Advice& advice = *result.advice;
+    const auto place = std::size_t(std::ranges::find(advice.finalists, index) - advice.finalists.begin());
+    // The time of a finalist that does not keep the target would look like a better choice.
+    if (place == advice.finalists.size() || (result.ranksByTime && !advice.scores[place].qualifies)) {
+        return std::nullopt;
+    }
+    marker.point.x = advice.scores[place].bytes;
+    marker.isRinged = place == 0;
+    if (!result.isRecommended(finalist)) {
+        marker.label = {GOSSIP_TEXT("as it is"), {}};
+    }
+    return marker;
 }
 
-/// Returns the indices of all variants in the order of the table.
-std::vector<std::size_t> variantsByAdvice(const ComparisonResult& result)
+std::optional<Point> pointOfTuning(const ComparisonResult& result, const TuningResult& tried)
 {
-    std::vector<std::size_t> order;
-    const auto add = [&order](std::size_t variant) {
-        if (std::ranges::count(order, variant) == 0) {
-            order.push_back(variant);
-        }
-    };
-    if (result.recommended) {
-        add(*result.recommended);
-        std::ranges::for_each(result.ranking, add);
+    const compare::SettingScore& score = tried.score;
+    if (!score.isUsable || score.bytes <= 0.0 || result.ranksByTime != tried.keepsTarget) {
+        return std::nullopt;
     }
-    for (std::size_t variant = 0; variant < result.variants.size(); ++variant) {
-        add(variant);
-    }
-    return order;
+    return Point{score.bytes, result.ranksByTime ? score.timeS : *score.quality};
 }
 
 LocalizedText searchFootnote(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
     const LocalizedText means{scenario.clock == Clock::simulated
-                                  ? GOSSIP_TEXT("Simulated. Means of %1 runs that the tuning did not see.")
-                                  : GOSSIP_TEXT("Means of %1 runs that the tuning did not see."),
+                                  ? GOSSIP_TEXT("Simulated. Means of up to %1 runs that the tuning did not see.")
+                                  : GOSSIP_TEXT("Means of up to %1 runs that the tuning did not see."),
                               {std::to_string(result.plan.seeds.size())}};
     if (!result.ranksByTime) {
         return means;
     }
-    return {GOSSIP_TEXT("%1 The target of %2 is the %3 of the workers’ own models on test data."),
+    return {result.plan.firstScenario.stop.targetAccuracy > 0.0
+                ? GOSSIP_TEXT("%1 The %3 is that of the workers’ own models on test data, at twice the time to %2.")
+                : GOSSIP_TEXT("%1 The target of %2 is the %3 of the workers’ own models on test data."),
             {means, searchTarget(result), compare::qualityName(result)}};
 }
 
-std::optional<LocalizedText> secondsToTargetCell(const VariantResult& variant)
+/// Returns the time of a finalist, with what it means if the finalist does not qualify.
+LocalizedText timeCell(const ComparisonResult& result, const VariantResult& finalist,
+                       const compare::SettingScore& score)
 {
-    return amountToTargetText(variant, {GOSSIP_TEXT("%1 s"), {formatTimeToTarget(variant)}});
+    const std::string time = formatSeconds(score.timeS);
+    if (score.qualifies || !result.advice->level) {
+        return {GOSSIP_TEXT("%1 s"), {time}};
+    }
+    if (score.isUndecided) {
+        return {GOSSIP_TEXT("undecided at %1 s"), {formatSeconds(finalist.timeS->mean)}};
+    }
+    if (result.ranksByTime && finalist.reached > 0) {
+        const LocalizedText seconds{GOSSIP_TEXT("%1 s"), {time}};
+        const LocalizedText bound{GOSSIP_TEXT("at least %1"), {seconds}};
+        return {GOSSIP_TEXT("%1, kept in %2 of %3"),
+                {finalist.reached < finalist.runs ? bound : seconds, std::to_string(score.keptRuns),
+                 std::to_string(finalist.runs)}};
+    }
+    return {GOSSIP_TEXT("not in %1 s"), {time}};
+}
+
+Table::Row settingRow(const LocalizedText& name, const VariantResult& variant)
+{
+    return {.cells = {name, tunedValuesLabel(variant).value_or(verbatim("–"))}};
+}
+
+/// Adds the three measures and the idle time to \p table, and a row for each finalist of the advice.
+void addAdviceRows(Table& table, const ComparisonResult& result)
+{
+    const Advice& advice = *result.advice;
+    LocalizedText time{GOSSIP_TEXT("Time"), {}};
+    if (advice.level) {
+        time = {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(*advice.level)}};
+    }
+    for (const LocalizedText& title : {measureTitle(result), time, LocalizedText{GOSSIP_TEXT("Traffic"), {}},
+                                       LocalizedText{GOSSIP_TEXT("Idle time"), {}}}) {
+        table.columns.push_back({.title = title, .isNumber = true});
+    }
+    for (std::size_t place = 0; place < advice.finalists.size(); ++place) {
+        const VariantResult& finalist = result.finalists[advice.finalists[place]];
+        const compare::SettingScore& score = advice.scores[place];
+        const bool isPresent = advice.finalists[place] == advice.present;
+        const LocalizedText name =
+            isPresent ? LocalizedText{GOSSIP_TEXT("%1 as it is"), {finalist.name}} : finalist.name;
+        Table::Row& row = table.rows.emplace_back(settingRow(name, finalist));
+        row.isBold = place == 0;
+        row.cells.push_back(verbatim(score.quality ? formatQuality(*score.quality, result.quality()) : "–"));
+        row.cells.push_back(timeCell(result, finalist, score));
+        row.cells.push_back(verbatim(formatBytes(score.bytes)));
+        row.cells.push_back(idleTimeCell(finalist).value_or(verbatim("–")));
+    }
 }
 
 }  // namespace
@@ -88,18 +144,29 @@ LineFigure searchFigure(const ComparisonResult& result)
         named.push_back(&variant);
     }
     LineFigure figure = rankedValueFigure(result, named, &VariantResult::name);
-    figure.x = {.title = {GOSSIP_TEXT("Data sent"), {}}, .isBytes = true, .scale = Axis::Scale::logarithmic};
+    figure.x = {.title = {GOSSIP_TEXT("Traffic"), {}}, .isBytes = true, .scale = Axis::Scale::logarithmic};
     if (result.ranksByTime) {
         figure.x.title = {GOSSIP_TEXT("Traffic to %1"), {searchTarget(result)}};
         figure.cornerNote = {GOSSIP_TEXT("↙ faster, with less traffic"), {}};
     }
-    figure.title = {GOSSIP_TEXT("Rings mark the recommended settings, and bars the 95 % confidence intervals"), {}};
-    for (std::size_t variant = 0; variant < result.variants.size(); ++variant) {
-        Line& line = figure.lines[variant];
-        for (const std::size_t point : result.pointsOf(variant)) {
-            if (const std::optional<Marker> marker = markerOfPoint(result, point, line.colorRole)) {
-                line.points.push_back({marker->point.x, marker->point.y});
-                figure.markers.push_back(*marker);
+    figure.title = {result.isComplete ? GOSSIP_TEXT("The ring marks the advice, and bars the 95 % confidence intervals")
+                                      : GOSSIP_TEXT("Each dot is a setting that has been tried"),
+                    {}};
+    // A line has only one point, at which its name stands.
+    for (const TuningResult& tried : result.tuning) {
+        if (const std::optional<Point> point = pointOfTuning(result, tried)) {
+            Line& line = figure.lines[tried.variant];
+            figure.markers.push_back({.point = *point, .colorRole = line.colorRole});
+            line.points = {*point};
+        }
+    }
+    for (std::size_t index = 0; index < result.finalists.size(); ++index) {
+        const VariantResult& finalist = result.finalists[index];
+        Line& line = figure.lines[finalist.firstRun.variant];
+        if (const std::optional<Marker> marker = markerOfFinalist(result, index, line.colorRole)) {
+            figure.markers.push_back(*marker);
+            if (line.points.empty() || result.isRecommended(finalist)) {
+                line.points = {{marker->point.x, marker->point.y}};
             }
         }
     }
@@ -111,39 +178,32 @@ Table recommendationTable(const ComparisonResult& result)
     const bool variesOnlyProtocol = result.variants.size() == result.plan.protocols.size();
     Table table{.title = {},
                 .columns = {{{variesOnlyProtocol ? GOSSIP_TEXT("Protocol") : GOSSIP_TEXT("Variant"), {}}},
-                            {{GOSSIP_TEXT("Recommended setting"), {}}}},
+                            {{GOSSIP_TEXT("Setting"), {}}}},
                 .rows = {},
                 .note = searchFootnote(result)};
-    std::vector<VariantResult> variants;
-    for (const std::size_t index : variantsByAdvice(result)) {
-        const VariantResult& variant = variants.emplace_back(result.variants[index]);
-        table.rows.push_back({.cells = {variant.name, tunedValuesLabel(variant.firstRun).value_or(verbatim("–"))},
-                              .isBold = index == result.recommended});
+    if (result.advice) {
+        addAdviceRows(table, result);
     }
-    const auto addColumn = [&](LocalizedText title, const VariantCell& cellOf) {
-        addVariantColumn(table, variants, std::move(title), cellOf);
-    };
-    if (result.ranksByTime) {
-        addColumn({GOSSIP_TEXT("Time to %1"), {searchTarget(result)}}, secondsToTargetCell);
-        addColumn({GOSSIP_TEXT("Traffic to %1"), {searchTarget(result)}}, trafficToTargetCell);
-    } else {
-        addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&VariantResult::bytesSent, formatBytes));
-    }
-    addColumn(measureTitle(result), [&result](const VariantResult& variant) -> std::optional<LocalizedText> {
-        const std::optional<Estimate>& quality = result.qualityOf(variant);
-        // The score of a run that was ended at the target says nothing about how good its model could become.
-        const bool wasEndedEarly =
-            result.ranksByTime && result.plan.firstScenario.stop.targetAccuracy > 0.0 && variant.timeToKeptTargetS();
-        if (!quality || wasEndedEarly) {
-            return std::nullopt;
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        if (!result.advice || std::ranges::count(result.ranking, i) == 0) {
+            Table::Row& row = table.rows.emplace_back(settingRow(result.variants[i].name, result.variants[i]));
+            row.cells.resize(table.columns.size(), verbatim("–"));
         }
-        return verbatim(formatQuality(quality->mean, result.quality()));
-    });
-    addColumn({GOSSIP_TEXT("Idle time"), {}}, idleTimeCell);
+    }
     return table;
 }
 
-Table assumptionsTable(const ComparisonResult& result, std::size_t modelParameters)
+std::optional<LocalizedText> decidingAssumptions(const ComparisonResult& result)
+{
+    if (!result.plan.searches || result.modelParameters == 0 || variesKey(result, "model") ||
+        variesKey(result, "workers.step_ms") || result.plan.firstScenario.workers.stepMs == 0.0) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("This assumes a model of %1, and %2 ms for a training step."),
+                         {modelSizeText(result), formatSignificant(result.plan.firstScenario.workers.stepMs, 5)}};
+}
+
+Table assumptionsTable(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
     Table table{.title = {GOSSIP_TEXT("What this assumes"), {}}, .columns = {}, .rows = {{}}};
@@ -164,10 +224,9 @@ Table assumptionsTable(const ComparisonResult& result, std::size_t modelParamete
     if (network.loss > 0.0) {
         addAsLabeled("network.loss", network.loss);
     }
-    const auto isOfModel = [](const std::string& key) { return key.starts_with("model"); };
-    if (modelParameters > 0 && std::ranges::none_of(result.plan.keys, isOfModel)) {
+    if (result.modelParameters > 0 && !variesKey(result, "model")) {
         table.columns.push_back({.title = {GOSSIP_TEXT("Model size"), {}}});
-        table.rows.front().cells.push_back(verbatim(formatBytes(double(sizeof(float) * modelParameters))));
+        table.rows.front().cells.push_back(verbatim(modelSizeText(result)));
     }
     return table;
 }

@@ -64,4 +64,14 @@ double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, d
     return std::max(seconds, affordableIntervalS(scenario, lastCostS));
 }
 
+double searchIntervalS(const Scenario& scenario, const MetricsRow& latest)
+{
+    constexpr double kShareOfTime = 0.1;
+    constexpr double kMinSteps = 3.0;
+    const double stepsEach = double(latest.steps) / std::max(1, latest.workersAlive);
+    const double minStepsS = latest.timeS * kMinSteps / std::max(kMinSteps, stepsEach);
+    const double withoutWaitingS = kMinSteps * scenario.workers.stepMs * 1e-3;
+    return std::max({kShareOfTime * latest.timeS, minStepsS, withoutWaitingS, kShortestIntervalS});
+}
+
 }  // namespace gossip

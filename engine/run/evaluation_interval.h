@@ -28,4 +28,8 @@ double affordableIntervalS(const Scenario& scenario, double costS);
 /// \param lastCostS  The cost of the latest evaluation; see affordableIntervalS().
 double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, double lastCostS);
 
+/// Like evaluationIntervalS(), for a run of a search, whose length nobody knows in advance. It is a tenth of the time
+/// so far, but at least what the workers need for three steps, so that all protocols are timed about equally well.
+double searchIntervalS(const Scenario& scenario, const MetricsRow& latest);
+
 }  // namespace gossip

@@ -49,15 +49,20 @@ std::size_t maxScoredWorkersDuringRun(const Scenario& scenario)
     return kMaxScoredWorkers;
 }
 
-/// Returns the first multiple of \p everyS after \p nowS, rounded to the simulated clock's nanosecond.
+/// Rounds \p seconds to the simulated clock's nanosecond.
+double onTick(double seconds)
+{
+    return std::nearbyint(seconds * 1e9) / 1e9;
+}
+
+/// Returns the first multiple of \p everyS after \p nowS.
 double nextMultiple(double nowS, double everyS)
 {
-    const auto rounded = [](double seconds) { return std::nearbyint(seconds * 1e9) / 1e9; };
     double count = std::floor(nowS / everyS);
-    while (rounded(count * everyS) <= nowS) {
+    while (onTick(count * everyS) <= nowS) {
         ++count;
     }
-    return rounded(count * everyS);
+    return onTick(count * everyS);
 }
 
 /// A scheduler job that processes one chunk of an evaluation and then queues itself again, so that the workers' steps
@@ -100,6 +105,7 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_examples(examplesOfRun(setup)),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
       m_testsOnlyAtEnd(m_usesValidation && options.testsOnlyAtEnd),
+      m_servesSearch(options.search.has_value()),
       m_testsLatestModels(testsLatestModels(m_scenario, options)),
       m_maxScoredWorkers(maxScoredWorkersDuringRun(m_scenario)),
       m_mapSide(options.drawsDecisionMaps ? decisionMapSide(setup) : 0)
@@ -151,6 +157,10 @@ void Recorder::poll(DueEvaluation action, const std::optional<RemoteSnapshot>& r
 
 void Recorder::scheduleEvaluation(const MetricsRow& latest)
 {
+    if (m_servesSearch && m_net) {
+        m_nextEvaluationS = onTick(latest.timeS + searchIntervalS(m_scenario, latest));
+        return;
+    }
     m_nextEvaluationS = nextMultiple(latest.timeS, evaluationIntervalS(m_scenario, latest, m_lastCostS));
 }
 
@@ -364,10 +374,10 @@ void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending
                                  [&](int worker, const FlatArray& model) { return planModel(worker, model, pending); });
     if (m_testsLatestModels) {
         const EvaluateOptions options{.samples = pending.scope == Scope::whole ? 0 : m_scenario.evaluation.samples};
-        pending.latest =
-            planSample(snapshot.living, snapshot.latestModels(), pending.sample, [&](int worker, const FlatArray& model) {
-                return PlannedModel{.worker = worker, .test = pending.job->add(model, options)};
-            });
+        pending.latest = planSample(snapshot.living, snapshot.latestModels(), pending.sample,
+                                    [&](int worker, const FlatArray& model) {
+                                        return PlannedModel{.worker = worker, .test = pending.job->add(model, options)};
+                                    });
     }
 }
 

@@ -16,10 +16,10 @@
 #include <algorithm>
 #include <atomic>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <set>
 #include <utility>
-#include <functional>
 
 namespace gossip {
 
@@ -71,6 +71,8 @@ public:
     /// See Run::keepEvaluating(). May be called from any thread.
     void keepEvaluating(int worker);
 
+    /// Returns the row of the latest published record, or an empty one.
+    [[nodiscard]] MetricsRow latestMetrics() const { return m_lastRecord ? m_lastRecord->metrics : MetricsRow(); }
     [[nodiscard]] const metrics::TargetTracker& target() const { return m_target; }
     [[nodiscard]] const metrics::ConsensusRate& consensusRate() const { return m_consensusRate; }
     /// Returns true if evaluations include the validation set. May be called from any thread.
@@ -172,6 +174,7 @@ private:
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
     const bool m_testsOnlyAtEnd;           ///< See RunOptions.
+    const bool m_servesSearch;             ///< See RunOptions::search.
     const bool m_testsLatestModels;        ///< See RunOptions.
     const std::size_t m_maxScoredWorkers;  ///< The limit for sampleWorkers() during the run.
     const int m_mapSide;                   ///< DecisionMap::side, or 0 if the run draws no maps.

@@ -27,10 +27,10 @@ private:
     void control()
     try {
         m_engine->begin();
-        stopAtTarget();  // A resumed run may have reached its target just before it was killed.
+        stopIfDue();  // A resumed run may have reached its target just before it was killed.
         while (m_engine->advance()) {
             m_engine->recorder().poll();
-            stopAtTarget();
+            stopIfDue();
             saveIfDue();
         }
         m_engine->halt();
@@ -40,9 +40,9 @@ private:
         m_engine->fail(errorOfCurrentException());
     }
 
-    void stopAtTarget()
+    void stopIfDue()
     {
-        if (m_engine->hasReachedTarget()) {
+        if (m_engine->earlyEnd()) {
             m_engine->apply(FlowCommand::reached);
         }
     }

@@ -23,6 +23,16 @@ namespace gossip {
 class RunEngine;
 struct TrainedModel;
 
+/// How a search keeps one of its runs short. None of this changes the training or its learning rate schedule.
+/// The limits are checked at each record, and the evaluations follow searchIntervalS().
+struct SearchLimits {
+    /// A run that has not reached `stop.target_accuracy` is given up at this time on its clock.
+    std::optional<double> cutoffS = {};
+    std::optional<std::uint64_t> maxSteps = {};  ///< Likewise, for the steps of all workers.
+    /// If true, the run does not end at `stop.target_accuracy`, but at twice the time that it took to get there.
+    bool runsOn = false;
+};
+
 /// Options for executing a run that are not part of its scenario.
 struct RunOptions {
     std::string folder;  ///< Run folder to create and fill. If empty, nothing is written.
@@ -41,6 +51,7 @@ struct RunOptions {
     /// If true and there is a validation set, the evaluations before the final one measure nothing but
     /// MetricsRow::validationScore. That is all that tuning needs, at a fraction of the cost.
     bool testsOnlyAtEnd = false;
+    std::optional<SearchLimits> search = {};  ///< Only for a run on one PC.
     /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
@@ -69,6 +80,10 @@ struct ModelChoice {
 /// Returns the error for ModelChoice::kBest in a run without a validation set. The test set must not choose a model.
 Error noBestModelError();
 Error noModelBeforeLossError();  ///< For ModelChoice::kBeforeLoss in a run that has none.
+
+/// Returns how long one training step of \p scenario takes on one core of this PC [ms], as `workers.step_ms` =
+/// "measure" would find. Blocks for some steps. \p dataset is as for Run::start().
+Result<double> measureStepMs(Scenario scenario, DatasetPtr dataset);
 
 /// Returns the indices of the test samples on which every evaluation reports each worker's answer: the first of each
 /// class in the order of evaluation, for at most six evenly spaced classes. They depend only on the data.

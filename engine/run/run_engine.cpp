@@ -176,7 +176,7 @@ bool RunEngine::meetsStopLimits(const MetricsRow& end) const
     const bool meetsSteps = stop.steps > 0 && end.steps >= stop.steps;
     const bool meetsSeconds = stop.seconds > 0.0 && end.timeS >= stop.seconds;
     const bool meetsEpochs = stop.epochs > 0.0 && end.epochs >= stop.epochs * (1.0 - kRounding);
-    return hasReachedTarget() || meetsSteps || meetsSeconds || meetsEpochs;
+    return earlyEnd() || meetsSteps || meetsSeconds || meetsEpochs;
 }
 
 // --- Running ---
@@ -214,9 +214,24 @@ double RunEngine::waitAtHorizon()
     return m_horizonS;
 }
 
-bool RunEngine::hasReachedTarget() const
+std::optional<StopCause> RunEngine::earlyEnd() const
 {
-    return m_setup.scenario.stop.targetAccuracy > 0.0 && m_recorder.target().reached();
+    const SearchLimits limits = m_options.search.value_or(SearchLimits());
+    const MetricsRow latest = m_recorder.latestMetrics();
+    const std::optional<MetricsRow> reached = m_recorder.target().reached();
+    if (reached && m_setup.scenario.stop.targetAccuracy > 0.0) {
+        if (!limits.runsOn) {
+            return StopCause::target;
+        }
+        return latest.timeS >= 2.0 * reached->timeS ? std::optional(StopCause::searchTime) : std::nullopt;
+    }
+    if (limits.maxSteps && latest.steps >= *limits.maxSteps) {
+        return StopCause::searchSteps;
+    }
+    if (limits.cutoffS && latest.timeS >= *limits.cutoffS) {
+        return StopCause::searchTime;
+    }
+    return std::nullopt;
 }
 
 void RunEngine::keepFirstFailure(const Result<void>& written)
@@ -333,6 +348,7 @@ EndReason RunEngine::finalEndReason(const FinalModels& models) const
 
 RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
 {
+    const StopCause earlyCause = earlyEnd().value_or(StopCause::target);  // The final record could change it.
     auto [finalRecord, finalModels] = m_recorder.finish(m_models.finalOutputModel(), remote, m_stopRequested);
     keepFirstFailure(m_recorder.writeStatus());
     RunEnding ending;
@@ -340,7 +356,7 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     History& history = ending.history;
     history.final = std::move(finalRecord);
     history.end = finalEndReason(ending.models);
-    history.stopCause = m_stopRequested ? StopCause::user : StopCause::target;
+    history.stopCause = m_stopRequested ? StopCause::user : earlyCause;
     history.failure = m_failure;
     history.target = m_recorder.target().target();
     history.atTarget = m_recorder.target().reached();

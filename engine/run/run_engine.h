@@ -48,7 +48,8 @@ public:
     /// while the run is at its horizon.
     /// \return False if the run has ended or can no longer be recorded.
     bool advance();
-    [[nodiscard]] bool hasReachedTarget() const;
+    /// Returns why the run should end before its limits, if it should: at its target, or for a search.
+    [[nodiscard]] std::optional<StopCause> earlyEnd() const;
     /// Writes the new events, and returns true if a checkpoint is due. After halt(), that is the last checkpoint.
     bool prepareCheckpoint();
     /// \param commandIds  On the distributed clock: the commands whose effects are part of the state.

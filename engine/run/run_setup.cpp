@@ -392,6 +392,14 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     return setup;
 }
 
+Result<double> measureStepMs(Scenario scenario, DatasetPtr dataset)
+{
+    scenario.clock = Clock::simulated;
+    scenario.workers.measureStep = true;
+    GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(scenario, std::move(dataset), 1));
+    return setup.scenario.workers.stepMs;
+}
+
 std::vector<std::string> RunSetup::classNames() const
 {
     return data ? data->dataset->classNames : std::vector<std::string>();

@@ -99,6 +99,10 @@ RunOutcome outcomeOfRequest(const History& history, const FinalModels& models)
     if (history.stopCause == StopCause::user) {
         return stoppedByUser({GOSSIP_TEXT("The run was stopped by the user."), {}});
     }
+    if (history.stopCause == StopCause::searchTime || history.stopCause == StopCause::searchSteps) {
+        const StoppedBy limit = history.stopCause == StopCause::searchTime ? StoppedBy::seconds : StoppedBy::steps;
+        return {RunState::finished, limit, {GOSSIP_TEXT("The search has ended the run."), {}}};
+    }
     return {RunState::finished, StoppedBy::targetAccuracy, {GOSSIP_TEXT("The target accuracy was reached."), {}}};
 }
 

@@ -12,8 +12,8 @@
 
 namespace gossip {
 
-/// Why a run was asked to end. `left` means that only this process has ended.
-enum class StopCause { target, user, left };
+/// Why a run was asked to end. `left` means that only this process has ended. The last two are those of SearchLimits.
+enum class StopCause { target, user, left, searchTime, searchSteps };
 
 /// What happened in a run that has ended, as plain values. A field that Summary also has is described there.
 struct History {

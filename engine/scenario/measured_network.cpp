@@ -2,6 +2,7 @@
 #include "engine/scenario/measured_network.h"
 
 #include "engine/core/text/format.h"
+#include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 #include "engine/scenario/scenario_validation.h"
 
@@ -37,6 +38,22 @@ void addStretchedTimes(Settings& settings, const Scenario& scenario, double fact
             settings.push_back(measuredSetting(key, std::clamp(factor * seconds, field.minimum, field.maximum)));
         }
     }
+    Scenario stretched = scenario;
+    const auto stretch = [factor](double& seconds) { seconds = std::round(factor * seconds * 1e6) / 1e6; };
+    for (Fault& fault : stretched.faults) {
+        stretch(fault.atS);
+        if (fault.forS) {
+            stretch(*fault.forS);
+        }
+    }
+    for (TopologyChange& change : stretched.topologyChanges) {
+        stretch(change.atS);
+    }
+    for (const std::string key : {"faults", "topology_changes"}) {
+        if (fieldValue(stretched, key) != fieldValue(scenario, key)) {
+            settings.push_back(key + "=" + fieldValue(stretched, key));
+        }
+    }
 }
 
 }  // namespace
@@ -52,7 +69,7 @@ MeasuredNetwork measuredNetworkOf(const Scenario& scenario)
             .stepMs = givesStepTime(workers) ? workers.stepMs : scenario::defaultStepMs(Clock::simulated)};
 }
 
-Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario)
+Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario, double shortestStepMs)
 {
     Settings settings = {measuredSetting("network.latency_ms", network.roundTripMs / 2.0),
                          measuredSetting("network.packet_loss", 1.0 - std::sqrt(1.0 - network.pingLoss)),
@@ -61,8 +78,10 @@ Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario)
     if (network.workers != scenario.workers.count) {
         settings.push_back("workers.count=" + std::to_string(network.workers));
     }
-    if (givesStepTime(scenario.workers) && network.stepMs != scenario.workers.stepMs) {
-        addStretchedTimes(settings, scenario, network.stepMs / scenario.workers.stepMs);
+    const double newMs = std::max(network.stepMs, shortestStepMs);
+    const double oldMs = std::max(scenario.workers.stepMs, shortestStepMs);
+    if (givesStepTime(scenario.workers) && newMs != oldMs) {
+        addStretchedTimes(settings, scenario, newMs / oldMs);
     }
     return settings;
 }

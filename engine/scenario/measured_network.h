@@ -20,8 +20,10 @@ MeasuredNetwork measuredNetworkOf(const Scenario& scenario);
 
 /// Returns the settings that give \p scenario the \p network on all its links. The latency is half of the round trip.
 /// A ping needs two packets to arrive, so the packet loss is 1 − √(1 − pingLoss). With another step time, the
-/// duration and the intervals of the run change in proportion, so that it still has as many steps.
+/// duration, the intervals and the faults of the run change in proportion, so that it still has as many steps.
 /// ScenarioDocument::with() refuses the settings if a value is impossible.
-Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario);
+/// \param shortestStepMs  Steps that are faster than this do not shorten the run further, because messages do not get
+///                        faster with them.
+Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario, double shortestStepMs = 0.0);
 
 }  // namespace gossip

@@ -3360,10 +3360,6 @@
         <translation>全PCの合計でこのステップ数に達すると終了します。0で無制限になります。</translation>
     </message>
     <message>
-        <source>Stops the run when two consecutive evaluations reach this accuracy. 0 turns this off.</source>
-        <translation>評価で2回続けてこの正解率に達すると終了します。0で無効になります。</translation>
-    </message>
-    <message>
         <source>Recording interval</source>
         <translation>記録間隔</translation>
     </message>
@@ -3998,10 +3994,6 @@
     <message>
         <source>Training steps</source>
         <translation>学習ステップ数</translation>
-    </message>
-    <message>
-        <source>The accuracy that time to target is measured against. It counts as reached once two consecutive evaluations meet it, and does not stop the run.</source>
-        <translation>目標到達までの時間を測る基準となる正解率です。2回連続の評価で満たすと到達とみなします。到達しても実行は止まりません。</translation>
     </message>
     <message>
         <source>model.backbone: cannot read %1. Use %2 or the path of a safetensors file.</source>
@@ -7088,10 +7080,6 @@
         <translation>「%1」は%3で%2に到達し、「%4」は未到達です。結論を出すには、試行回数か制限時間を増やしてください。</translation>
     </message>
     <message>
-        <source>Means over the seeds. A run ends when two tests in a row meet the target.</source>
-        <translation>値は全試行の平均です。2回続けて目標に達した実行は、そこで終了します。</translation>
-    </message>
-    <message>
         <source>No leader answers at %1. Compare the address with its screen, and allow Gossip Lab in the leader’s firewall (TCP and UDP port %2). Or let another PC invite.</source>
         <translation>%1のリーダーから応答がありません。アドレスをリーダーの画面と見比べ、リーダーのファイアウォールでGossip Labを許可してください（TCPとUDPのポート%2）。別のPCから招待する方法もあります。</translation>
     </message>
@@ -7428,16 +7416,8 @@
         <translation>pingのパケット損失</translation>
     </message>
     <message>
-        <source>The packet loss that ping prints. Send a few hundred pings.</source>
-        <translation>pingが表示するパケット損失です。数百回送って測定してください。</translation>
-    </message>
-    <message>
         <source>The PCs that train, usually one at each site.</source>
         <translation>学習するPCの台数です。通常は各拠点に1台です。</translation>
-    </message>
-    <message>
-        <source>The assumed time of one training step. Keep it if you do not know.</source>
-        <translation>学習1ステップの想定時間です。不明な場合はそのままにしてください。</translation>
     </message>
     <message>
         <source>%1 holds a comparison of version 3.0, which simulated the network differently. It can be viewed and exported, but not continued; start it again in another folder.</source>
@@ -7494,38 +7474,6 @@
     <message>
         <source>Workers wait %1 and %2.</source>
         <translation>ワーカーの待ち時間の割合は、%1、%2です。</translation>
-    </message>
-    <message>
-        <source>Use %1, but allow more time: it reaches %2 in only %3 of %4 runs.</source>
-        <translation>「%1」を推奨しますが、時間を延ばしてください。%2に到達したのは%4回中%3回だけです。</translation>
-    </message>
-    <message>
-        <source>Use %1: it reaches %2 in %3, and sends %4.</source>
-        <translation>「%1」を推奨します。%3で%2に到達し、通信量は%4です。</translation>
-    </message>
-    <message>
-        <source>Use %1: its %2 is %3, and it sends %4.</source>
-        <translation>「%1」を推奨します。%2は%3で、通信量は%4です。</translation>
-    </message>
-    <message>
-        <source>Nothing keeps %1. %2</source>
-        <translation>%1を維持できる設定はありません。%2</translation>
-    </message>
-    <message>
-        <source>Nothing reaches %1. %2</source>
-        <translation>%1に到達する設定はありません。%2</translation>
-    </message>
-    <message>
-        <source>Its lead over %1 is too close to call in %2 runs.</source>
-        <translation>「%1」との差は小さく、%2回の試行では優劣がつきません。</translation>
-    </message>
-    <message>
-        <source>With %1, %2 is a compromise. At %3 it sends %4 times as much, and takes %5 less time.</source>
-        <translation>「%1」は%2で時間と通信量のバランスが取れます。%3にすると通信量は%4倍になり、時間は%5短くなります。</translation>
-    </message>
-    <message>
-        <source>With %1, %2 is enough. At %3 it sends %4 times as much, and is not clearly faster.</source>
-        <translation>「%1」は%2で十分です。%3にすると通信量は%4倍になりますが、明らかに速くはなりません。</translation>
     </message>
     <message>
         <source>Bandwidth that is enough: %1.</source>
@@ -7600,20 +7548,8 @@
         <translation>%1のモデルでは、各ワーカーは毎秒%2ステップ進みます。</translation>
     </message>
     <message>
-        <source>%1 (reached in %2 of %3 runs)</source>
-        <translation>%1（%3回中%2回到達）</translation>
-    </message>
-    <message>
         <source>Traffic to %1</source>
         <translation>%1到達の通信量</translation>
-    </message>
-    <message>
-        <source>Rings mark the recommended settings, and bars the 95 % confidence intervals</source>
-        <translation>丸囲みは推奨の設定、縦線は95%信頼区間</translation>
-    </message>
-    <message>
-        <source>Recommended setting</source>
-        <translation>推奨の設定</translation>
     </message>
     <message>
         <source>What this assumes</source>
@@ -7684,20 +7620,8 @@
         <translation>↙ 速く、通信量が少ない</translation>
     </message>
     <message>
-        <source>If traffic does not matter, use %1: it sends %2, and has a lead that may be luck.</source>
-        <translation>通信量が問題にならない場合は「%1」を使ってください。通信量は%2で、成績は上回っていますが、その差は偶然の可能性があります。</translation>
-    </message>
-    <message>
         <source>After every step, each worker sends the largest values of its update to all peers, and relays nothing. The density is the share that it sends. No worker waits, which pays off on slow links and with stragglers. It ignores the topology, and suits tens of workers, not thousands.</source>
         <translation>各PCが毎ステップ、更新のうち大きい値をほかの全PCへ直接送り、中継はしません。送る値の割合が密度です。待ち合わせがないため、遅い回線や低速PCがある場合に有利です。トポロジーは使いません。数十台までに向き、数千台には向きません。</translation>
-    </message>
-    <message>
-        <source>Simulated. Means of %1 runs that the tuning did not see.</source>
-        <translation>シミュレーションの結果です。調整に使っていない%1回の試行の平均です。</translation>
-    </message>
-    <message>
-        <source>Means of %1 runs that the tuning did not see.</source>
-        <translation>調整に使っていない%1回の試行の平均です。</translation>
     </message>
     <message>
         <source>%1 The target of %2 is the %3 of the workers’ own models on test data.</source>
@@ -8141,6 +8065,190 @@
         <source>Each factory has seen only its own kinds of defect, and the images may not leave it.</source>
         <translation>各工場には自工場の不良の画像しかなく、画像は持ち出せません。</translation>
     </message>
+    <message>
+        <source>The lost pings of those sent, such as 1/157. Windows rounds its percentage down.</source>
+        <translation>「1/157」のように、損失数/送信数で入力できます。Windowsが表示する割合は切り捨てです。</translation>
+    </message>
+    <message>
+        <source>The time of one training step on your PCs. The length of the run follows it.</source>
+        <translation>お使いのPCで学習1ステップにかかる時間です。実行時間もこれに合わせて変わります。</translation>
+    </message>
+    <message>
+        <source>%1 holds a search of version 3.1, which had other rules. It can be viewed and exported, but not continued; start it again in another folder.</source>
+        <translation>%1は、規則の異なるバージョン3.1の探索です。表示とエクスポートはできますが、再開はできません。別のフォルダーで実行し直してください。</translation>
+    </message>
+    <message>
+        <source>It does not matter; keep %1 as it is.</source>
+        <translation>どれを選んでも変わりません。「%1」を今の設定のままお使いください。</translation>
+    </message>
+    <message>
+        <source>All protocols end about equally well.</source>
+        <translation>どのプロトコルも、ほぼ同じ結果になります。</translation>
+    </message>
+    <message>
+        <source>All protocols reach %1 in %2 to %3 s.</source>
+        <translation>どのプロトコルも%2〜%3秒で%1に到達します。</translation>
+    </message>
+    <message>
+        <source>%1 is undecided: it had used up its steps after %2 s.</source>
+        <translation>「%1」は%2秒でステップ数の上限に達したため、未決着です。</translation>
+    </message>
+    <message>
+        <source>Use %1: it reaches %2 in %3 s, and sends %4.</source>
+        <translation>「%1」を推奨します。%3秒で%2に到達し、通信量は%4です。</translation>
+    </message>
+    <message>
+        <source>Use %1: its %2 is %3, for %4 s and %5 of traffic.</source>
+        <translation>「%1」を推奨します。%2は%3、時間は%4秒、通信量は%5です。</translation>
+    </message>
+    <message>
+        <source>Nothing keeps %1 in every run. %2</source>
+        <translation>すべての試行で%1を維持できる設定はありません。%2</translation>
+    </message>
+    <message>
+        <source>It is about as fast as any, and sends the least of those.</source>
+        <translation>最速とほぼ同じ速さの設定の中で、通信量が最も少ないためです。</translation>
+    </message>
+    <message>
+        <source>%1 spends %2 of the time waiting for the others.</source>
+        <translation>「%1」は、時間の%2をほかのPCを待つことに費やします。</translation>
+    </message>
+    <message>
+        <source>The next best, %1, keeps %2 in %3 of %4 runs, and ends at %5.</source>
+        <translation>次点の「%1」が%2を維持したのは%4回中%3回で、最終的には%5です。</translation>
+    </message>
+    <message>
+        <source>The next best, %1, ends at %2.</source>
+        <translation>次点の「%1」は、最終的に%2です。</translation>
+    </message>
+    <message>
+        <source>It waits %1 of the time, but needs only %2 steps, against %3.</source>
+        <translation>時間の%1は待ち時間ですが、次点が%3ステップかかるところを%2ステップで済みます。</translation>
+    </message>
+    <message>
+        <source>It needs only %1 steps, against %2.</source>
+        <translation>次点が%2ステップかかるところを、%1ステップで済みます。</translation>
+    </message>
+    <message>
+        <source>as fast</source>
+        <translation>同じ速さで</translation>
+    </message>
+    <message>
+        <source>%1 s slower</source>
+        <translation>%1秒遅く</translation>
+    </message>
+    <message>
+        <source>%1 s faster</source>
+        <translation>%1秒速く</translation>
+    </message>
+    <message>
+        <source>%1 (which may be chance)</source>
+        <translation>%1（偶然の差かもしれません）</translation>
+    </message>
+    <message>
+        <source>%1 would be %2, and send %3.</source>
+        <translation>「%1」なら%2、通信量は%3です。</translation>
+    </message>
+    <message>
+        <source>%1 would be %2, for %3 of the traffic.</source>
+        <translation>「%1」なら%2、通信量は%3で済みます。</translation>
+    </message>
+    <message>
+        <source>%1 would be %2, with %3 times the traffic.</source>
+        <translation>「%1」なら%2、通信量は%3倍です。</translation>
+    </message>
+    <message>
+        <source>This advice is for runs in the Lab. A study on several PCs keeps its fixed recipe, which protects your data.</source>
+        <translation>この推奨はラボでの実行が対象です。複数のPCでの導入評価は、データを保護するため、決まった学習方法のままです。</translation>
+    </message>
+    <message>
+        <source>There are too few defects to choose; keep the default.</source>
+        <translation>不良品が少なすぎるため、方式を選べません。今の設定のままお使いください。</translation>
+    </message>
+    <message>
+        <source>The test set has %1, so chance alone would decide between the protocols. Ask again when it has %2 or more. Nothing was run.</source>
+        <translation>テストデータの不良品は%1個で、プロトコルの優劣が偶然で決まってしまいます。%2個以上になってから、もう一度お試しください。学習は実行していません。</translation>
+    </message>
+    <message>
+        <source>Means over the seeds. A run ends once the target has held through an exchange.</source>
+        <translation>値は全試行の平均です。交換の後も目標を保った実行は、そこで終了します。</translation>
+    </message>
+    <message>
+        <source>%1 has no runs to report, because there were too few defects to choose.</source>
+        <translation>不良品が少なすぎて方式を選べなかったため、%1にはレポートにする実行がありません。</translation>
+    </message>
+    <message>
+        <source>as it is</source>
+        <translation>今の設定</translation>
+    </message>
+    <message>
+        <source>Simulated. Means of up to %1 runs that the tuning did not see.</source>
+        <translation>シミュレーションの結果です。調整に使っていない最大%1回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>Means of up to %1 runs that the tuning did not see.</source>
+        <translation>調整に使っていない最大%1回の試行の平均です。</translation>
+    </message>
+    <message>
+        <source>%1 The %3 is that of the workers’ own models on test data, at twice the time to %2.</source>
+        <translation>%1%3は、%2への到達時間の2倍の時点で、各PCのモデルをテストデータで測った値です。</translation>
+    </message>
+    <message>
+        <source>undecided at %1 s</source>
+        <translation>未決着（%1秒）</translation>
+    </message>
+    <message>
+        <source>%1, kept in %2 of %3</source>
+        <translation>%1（%3回中%2回維持）</translation>
+    </message>
+    <message>
+        <source>not in %1 s</source>
+        <translation>%1秒で未到達</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>通信量</translation>
+    </message>
+    <message>
+        <source>%1 as it is</source>
+        <translation>%1（今の設定）</translation>
+    </message>
+    <message>
+        <source>The ring marks the advice, and bars the 95 % confidence intervals</source>
+        <translation>丸囲みは推奨の設定、縦線は95%信頼区間</translation>
+    </message>
+    <message>
+        <source>Each dot is a setting that has been tried</source>
+        <translation>点は、これまでに試した設定</translation>
+    </message>
+    <message>
+        <source>This assumes a model of %1, and %2 ms for a training step.</source>
+        <translation>モデルのサイズは%1、学習1ステップは%2 msを前提としています。</translation>
+    </message>
+    <message>
+        <source>The forecast does not hold for a packet loss of %1: above %2, real TCP delivers much less.</source>
+        <translation>パケット損失%1では、この予測は成り立ちません。%2を超えると、実際のTCPで届く量はずっと少なくなります。</translation>
+    </message>
+    <message>
+        <source>The search has ended the run.</source>
+        <translation>探索がこの実行を終了しました。</translation>
+    </message>
+    <message>
+        <source>Stops the run once this accuracy has held through an exchange. 0 turns this off.</source>
+        <translation>この正解率に達し、交換の後も保てたら終了します。0で無効になります。</translation>
+    </message>
+    <message>
+        <source>None of the %1 pings was answered. Check the address, and that the firewall lets ping through.</source>
+        <translation>%1回のpingに1回も応答がありません。アドレスと、ファイアウォールがpingを通すかを確認してください。</translation>
+    </message>
+    <message>
+        <source>This is not the end of ping’s output. Copy its last lines, with the packets sent and received and the minimum, average and maximum time.</source>
+        <translation>pingの出力の末尾が見つかりません。送信数と受信数、最小・平均・最大の時間が書かれた最後の数行をコピーしてください。</translation>
+    </message>
+    <message>
+        <source>The accuracy that time to target is measured against. It counts as reached once it has held through an exchange, and does not stop the run.</source>
+        <translation>到達時間を測る基準の正解率です。交換の後も保てたら到達とみなします。到達しても実行は続きます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8499,10 +8607,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ラボで試す</translation>
     </message>
     <message>
-        <source>Gives the Lab the recommended setting, or the point that you have selected in the chart.</source>
-        <translation>推奨の設定、またはグラフで選んだ点の設定をラボに反映します。</translation>
-    </message>
-    <message>
         <source>Reading the results…</source>
         <translation>結果を読み込んでいます…</translation>
     </message>
@@ -8525,6 +8629,18 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>This result is not for the Lab’s present setup.</source>
         <translation>この結果は、ラボの今の設定によるものではありません。</translation>
+    </message>
+    <message>
+        <source>What if the model were larger?</source>
+        <translation>モデルがもっと大きかったら？</translation>
+    </message>
+    <message>
+        <source>Gives the Lab the recommended setting, or the finalist that you have selected in the chart.</source>
+        <translation>推奨の設定、またはグラフで選んだ点の設定をラボに反映します。</translation>
+    </message>
+    <message>
+        <source>That is a slowed pace; “My network…” measures the real one.</source>
+        <translation>これはスロー用の値です。実際の値は「自社の回線…」で測定できます。</translation>
     </message>
 </context>
 <context>
@@ -9161,6 +9277,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Choose the weights of a DINOv2-small</source>
         <translation>DINOv2-smallの重みを選択</translation>
+    </message>
+    <message>
+        <source>%1 cannot have the unit of “%3”. Enter %2.</source>
+        <translation>「%3」の単位は、%1には使えません。%2で入力してください。</translation>
     </message>
 </context>
 <context>
@@ -10276,16 +10396,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>自社の回線</translation>
     </message>
     <message>
-        <source>Run ping between your sites, and enter the slowest link; these values serve all links. Ping covers both directions, so the Lab will show about half of its time and loss.</source>
-        <translation>拠点間でpingを実行し、最も遅い回線の値を入力してください。すべての回線にこの値を使います。pingは往復の値なので、ラボには時間と損失の約半分が表示されます。</translation>
-    </message>
-    <message>
         <source>My network…</source>
         <translation>自社の回線…</translation>
-    </message>
-    <message>
-        <source>Enter what ping prints between your sites, and their bandwidth.</source>
-        <translation>拠点間のpingの結果と帯域幅を入力します。</translation>
     </message>
     <message>
         <source>Enter %1.</source>
@@ -10302,6 +10414,38 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>The round trip was measured on the slowest link between the connected PCs. Add the loss that ping prints there, and the bandwidth; these values serve all links.</source>
         <translation>往復時間は、接続中のPC間で最も遅い回線の実測値です。その回線でpingが表示するパケット損失と、帯域幅を入力してください。これらの値をすべての回線に使います。</translation>
+    </message>
+    <message>
+        <source>Send a few hundred pings over your slowest link, and paste the output; it serves all links. Ping covers both directions, so the Lab will show about half of its time and loss.</source>
+        <translation>最も遅い回線でpingを数百回実行し、出力を貼り付けてください。すべての回線にこの値を使います。pingは往復の値なので、ラボには時間と損失の約半分が表示されます。</translation>
+    </message>
+    <message>
+        <source>Paste ping’s output</source>
+        <translation>pingの出力を貼り付け</translation>
+    </message>
+    <message>
+        <source>Read the round trip. The line with the packets is missing, so the loss is as before.</source>
+        <translation>往復時間を読み取りました。パケット数の行がないため、損失は変更していません。</translation>
+    </message>
+    <message>
+        <source>Read the round trip, and that %1 of %2 pings were lost.</source>
+        <translation>往復時間と、損失（%2回中%1回）を読み取りました。</translation>
+    </message>
+    <message>
+        <source>Measuring a step on this PC…</source>
+        <translation>このPCでステップ時間を測定しています…</translation>
+    </message>
+    <message>
+        <source>The step time could not be measured. %1</source>
+        <translation>ステップ時間を測定できませんでした。%1</translation>
+    </message>
+    <message>
+        <source>A step takes %1 ms on this PC.</source>
+        <translation>このPCでは、1ステップに%1 msかかります。</translation>
+    </message>
+    <message>
+        <source>Paste what ping prints between your sites, and enter their bandwidth.</source>
+        <translation>拠点間のpingの出力を貼り付け、帯域幅を入力します。</translation>
     </message>
 </context>
 <context>
@@ -11557,10 +11701,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>時間</translation>
     </message>
     <message>
-        <source>The target is reached when two tests in a row meet it.</source>
-        <translation>テストで2回続けて目標以上になると、到達とみなします。</translation>
-    </message>
-    <message>
         <source>Time to %1</source>
         <translation>目標%1までの時間</translation>
     </message>
@@ -11583,6 +11723,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>unfinished</source>
         <translation>未完了</translation>
+    </message>
+    <message>
+        <source>The target is reached once it has held at two tests with an exchange between them.</source>
+        <translation>交換を挟んだ2回のテストで目標以上なら、到達とみなします。</translation>
     </message>
 </context>
 <context>

@@ -22,9 +22,9 @@ def compare(cli, comparison, folder):
 
 
 def best_points(cli, comparison, folder, seeds=10):
-    """Returns each variant's best point of `compare --tune`, with the seeds 1 to `seeds`: the fastest, or else the most accurate.
+    """Returns each variant's best finalist of `compare --tune`, with the seeds 1 to `seeds`: the fastest, or else the most accurate.
 
-    The search itself recommends less traffic at up to a tenth more time, which would handicap a protocol in a race.
+    The tuning may have traded up to a tenth of a protocol's time for less traffic.
     """
     def rank(point):
         return -point["reached"], point["time_to_target_s"] or 0, -(point["score"] or 0)

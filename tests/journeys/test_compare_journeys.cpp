@@ -78,7 +78,7 @@ void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()
     click("Export…");
     QTRY_VERIFY_WITH_TIMEOUT(shows(report), kPatienceMs);
 
-    const Scenario recommended = plan.scenario.with(settingsOfPoint(*compare().result(), -1))->scenario();
+    const Scenario recommended = plan.scenario.with(settingsOfFinalist(*compare().result(), -1))->scenario();
     click("Try in the Lab");
     QCOMPARE(window().page(), MainWindow::Page::lab);
     click("Start");
@@ -94,8 +94,8 @@ void TestCompareJourneys::theUsersOwnDataGetARecommendation()
 {
     using user_files::images;
     const QString folder = m_files.filePath("parts");
-    user_files::write(folder, images("A/good", 30, 1, 20) + images("A/defect", 10, 2, 120) +
-                                  images("B/good", 30, 3, 20) + images("B/defect", 10, 4, 120));
+    user_files::write(folder, images("A/good", 30, 1, 20) + images("A/defect", 90, 2, 120) +
+                                  images("B/good", 30, 3, 20) + images("B/defect", 90, 4, 120));
     dropFiles(window(), {folder});
     click("They are sites");
     ImportSession& import = window().sessions().yourData.importSession();
@@ -112,6 +112,7 @@ void TestCompareJourneys::theUsersOwnDataGetARecommendation()
     click("All-reduce SGD");
     QVERIFY(askWhatToUse());
     QCOMPARE(compare().result()->plan.firstScenario.dataset.path, folder.toStdString());
+    QVERIFY(shows("A study on several PCs keeps its fixed recipe"));
     click("Try in the Lab");
     QCOMPARE(m_rig.lab().settings().scenario().dataset.path, folder.toStdString());
 }

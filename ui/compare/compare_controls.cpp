@@ -72,7 +72,7 @@ CompareControls::CompareControls(CompareForm& form, LabSession& lab, QWidget* pa
       m_form(form),
       m_lab(lab),
       m_origin(makePlainLabel({}, "muted")),
-      m_networkLink(NetworkDialog::makeLink(lab.settings(), this)),
+      m_networkLink(NetworkDialog::makeLink(lab, this)),
       m_race(makePlainLabel({}, "muted"))
 {
     setRole(this, "sidebar");
@@ -106,6 +106,14 @@ void CompareControls::setQuestion(CompareForm::Question question)
     m_form.question = question;
     m_questions.at(question)->setChecked(true);
     refresh();
+}
+
+void CompareControls::askAboutLargerModel()
+{
+    m_form.setting = *std::ranges::find(commonVariedSettings(), compare::kModelSizeKey, &VariedSetting::key);
+    showSetting();
+    setQuestion(CompareForm::Question::whatIf);
+    m_modelStepTime->findChild<QLineEdit*>()->setFocus();
 }
 
 QWidget* CompareControls::makeQuestions()

@@ -26,6 +26,7 @@ public:
     CompareControls(CompareForm& form, LabSession& lab, QWidget* parent = nullptr);
 
     void setQuestion(CompareForm::Question question);
+    void askAboutLargerModel();  ///< Fills in the form as far as it can, and leaves the rest to the user.
 
 Q_SIGNALS:
     void edited();

@@ -183,6 +183,10 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
         // The Lab only times `evaluation.goal`. As `stop.target_accuracy`, the same value also ends each run.
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }
+    // At full speed the Lab has no step time, and advice must not rest on the simulation's default.
+    if (request.tunes && lab.workload == Workload::training && lab.workers.stepMs == 0.0 && request.rules.empty()) {
+        settings.emplace_back("workers.step_ms=measure");
+    }
     GOSSIP_TRY_ASSIGN(request.scenario, scenario.with(settings));
     return request;
 }

@@ -2,11 +2,13 @@
 #include "ui/compare/compare_page.h"
 
 #include "engine/report/comparison_report.h"
+#include "engine/report/search_report.h"
 #include "engine/scenario/rule_file.h"
 #include "ui/common/block_view.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/model/plain_label.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -67,6 +69,9 @@ ComparePage::ComparePage(CompareSession& session, LabSession& lab, QWidget* pare
       m_try(new QPushButton(tr("Try in the Lab"))),
       m_export(new QPushButton(tr("Export…"))),
       m_hint(makeRoleLabel(QStringLiteral("muted"), nullptr)),
+      m_headline(new BlockView(BlockView::Style::plain)),
+      m_assumptions(makePlainLabel({}, "muted")),
+      m_largerModel(new QPushButton(tr("What if the model were larger?"))),
       m_view(new BlockView(BlockView::Style::page))
 {
     m_sidebar->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -83,6 +88,7 @@ ComparePage::ComparePage(CompareSession& session, LabSession& lab, QWidget* pare
     column->setSpacing(12);
     column->addLayout(makeBar());
     column->addWidget(m_hint, 1);
+    column->addLayout(makeAnswer());
     column->addWidget(m_view, 1);
 
     connect(m_controls, &CompareControls::failed, &session, &CompareSession::failed);
@@ -98,7 +104,8 @@ ComparePage::ComparePage(CompareSession& session, LabSession& lab, QWidget* pare
 QLayout* ComparePage::makeBar()
 {
     setRole(m_start, "primary");
-    m_try->setToolTip(tr("Gives the Lab the recommended setting, or the point that you have selected in the chart."));
+    m_try->setToolTip(
+        tr("Gives the Lab the recommended setting, or the finalist that you have selected in the chart."));
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the comparison"));
     m_activity->setTextFormat(Qt::PlainText);
@@ -118,6 +125,20 @@ QLayout* ComparePage::makeBar()
     bar->addWidget(m_try);
     bar->addWidget(m_export);
     return bar;
+}
+
+QLayout* ComparePage::makeAnswer()
+{
+    setRole(m_largerModel, "link");
+    connect(m_largerModel, &QPushButton::clicked, m_controls, &CompareControls::askAboutLargerModel);
+    auto* assumptions = new QHBoxLayout;
+    assumptions->addWidget(m_assumptions, 1);
+    assumptions->addWidget(m_largerModel, 0, Qt::AlignTop);
+    auto* answer = new QVBoxLayout;
+    answer->setSpacing(4);
+    answer->addWidget(m_headline);
+    answer->addLayout(assumptions);
+    return answer;
 }
 
 void ComparePage::repeatLabRun()
@@ -240,8 +261,8 @@ QString ComparePage::hintText() const
     return {};
 }
 
-/// If the result is based on the Lab's example, its subtitle names the settings that were changed for all variants.
-void ComparePage::showResult(const ComparisonResult& result)
+/// If the result is based on the Lab's example, this names the settings that were changed for all variants.
+QString ComparePage::conditionsOf(const ComparisonResult& result) const
 {
     const Scenario& scenario = result.plan.firstScenario;
     const Scenario& experiment = m_lab.settings().experiment().scenario();
@@ -263,13 +284,30 @@ void ComparePage::showResult(const ComparisonResult& result)
     }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());
+    return conditions.join(QStringLiteral(" · "));
+}
+
+void ComparePage::showResult(const ComparisonResult& result)
+{
+    using Kind = report::Paragraph::Kind;
+    report::Blocks headline{report::Paragraph{Kind::headline, {result.verdict}}};
+    report::addParagraph(headline, Kind::plain, result.explanation);
+    m_headline->setBlocks(std::move(headline));
+
+    const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result);
+    QStringList small = {conditionsOf(result)};
+    if (assumptions) {
+        small.prepend(engineText(*assumptions));
+        const double labStepMs = m_lab.settings().scenario().workers.stepMs;
+        if (m_lab.settings().hasAssumedStepTime() && labStepMs == result.plan.firstScenario.workers.stepMs) {
+            small.front() += u' ' + tr("That is a slowed pace; “My network…” measures the real one.");
+        }
+    }
+    m_assumptions->setText(small.join(u'\n'));
+    m_largerModel->setVisible(assumptions.has_value());
+
     report::Blocks blocks = report::comparisonOverview(result);
-    // The first block is the headline. Only its first sentence is set in large type.
-    std::vector<LocalizedText>& headline = std::get<report::Paragraph>(blocks.front()).sentences;
-    std::vector<LocalizedText> subtitle(headline.begin() + 1, headline.end());
-    headline.resize(1);
-    subtitle.push_back(literalText(conditions.join(QStringLiteral(" · "))));
-    blocks.insert(blocks.begin() + 1, report::Paragraph{report::Paragraph::Kind::note, subtitle});
+    blocks.erase(blocks.begin());  // That is the headline.
     m_view->setBlocks(std::move(blocks));
 }
 
@@ -310,7 +348,12 @@ void ComparePage::refresh()
     m_shown = m_session.result();
     m_hint->setText(hintText());
     m_hint->setVisible(!m_shown);
-    m_view->setVisible(m_shown != nullptr);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_headline, m_assumptions, m_view}) {
+        part->setVisible(m_shown != nullptr);
+    }
+    if (!m_shown) {
+        m_largerModel->hide();
+    }
     refreshBar();
 }
 

@@ -43,9 +43,11 @@ private:
     void start();
     void tryInLab();
     QLayout* makeBar();
+    QLayout* makeAnswer();
     [[nodiscard]] QString hintText() const;
     [[nodiscard]] bool hasLabMovedOn() const;
     [[nodiscard]] QString activityText() const;
+    [[nodiscard]] QString conditionsOf(const ComparisonResult& result) const;
     void showResult(const ComparisonResult& result);
     void refreshBar();
     void refresh();
@@ -62,6 +64,9 @@ private:
     QPushButton* m_try;
     QPushButton* m_export;
     QLabel* m_hint;
+    BlockView* m_headline;
+    QLabel* m_assumptions;
+    QPushButton* m_largerModel;
     BlockView* m_view;
     std::shared_ptr<const ComparisonResult> m_shown;
     QString m_shownFolder;

@@ -285,7 +285,7 @@ void LabControls::addSliders()
     // A bandwidth of 0 is unlimited, so it comes last.
     m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), kBandwidthSliderKey,
                                               {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
-    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink(m_lab.settings(), this);
+    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink(m_lab, this);
     m_column->addWidget(m_rows[LabControl::myNetwork], 0, Qt::AlignLeft);
 }
 

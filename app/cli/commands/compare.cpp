@@ -12,6 +12,7 @@
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_report.h"
+#include "engine/report/search_report.h"
 #include "engine/scenario/command_line.h"
 #include "engine/scenario/rule_file.h"
 
@@ -235,17 +236,23 @@ Result<ComparisonPlan> planFromArguments(const CompareArguments& arguments, cons
 
 std::string comparisonText(const ComparisonResult& result, const std::string& folder)
 {
+    if (result.plan.tooFewDefects) {
+        return blocksText({report::Paragraph{report::Paragraph::Kind::headline, result.headline()}});
+    }
     const Scenario& first = result.plan.firstScenario;
     const char* const clock = first.clock == Clock::simulated ? ", simulated time" : ", live clock";
     std::string text = paragraphText(titleText(first) + clock + ", seeds: " + std::to_string(result.plan.seeds.size()));
     // The verdict follows the table, which could otherwise push it off the screen.
     report::Blocks blocks{report::variantTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, result.headline());
+    if (const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result)) {
+        report::addParagraph(blocks, report::Paragraph::Kind::plain, {*assumptions});
+    }
     report::addParagraph(blocks, report::Paragraph::Kind::warning, report::variantWarnings(result));
     report::addParagraph(blocks, report::Paragraph::Kind::note, result.notes);
     // The names of variants stay whole, because they can differ anywhere.
     text += blocksText(blocks, std::numeric_limits<int>::max());
-    if (const Settings settings = settingsOfPoint(result, -1); !settings.empty()) {
+    if (const Settings settings = settingsOfFinalist(result, -1); !settings.empty()) {
         text += "To use it: " + formatSetOptions(settings) + "\n";
     }
     if (!result.isComplete) {
@@ -339,8 +346,8 @@ void addCompareCommand(CLI::App& app, int& exitCode)
     addSetOption(*command, arguments->settings, "protocol_overrides.easgd.tau=20");
     command->add_flag(
         "--tune", arguments->tunes,
-        "Find the protocol and setting to use: try each protocol at several exchange rates, each with its "
-        "best learning rate and coupling, and recommend the least traffic at about the best time");
+        "Tune each protocol, and recommend the fastest setting that keeps the target. To assume the speed of this PC, "
+        "add --set workers.step_ms=measure");
     command
         ->add_option("--equal", arguments->equal,
                      "What all variants get: the time that the scenario takes without waiting (default), or its epochs "

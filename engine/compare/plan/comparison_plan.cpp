@@ -166,6 +166,13 @@ Result<void> compare::planFirstRound(ComparisonPlan& plan)
     return {};
 }
 
+bool compare::endsRunsEarly(const ComparisonPlan& plan)
+{
+    const bool hasFaults = !plan.firstScenario.faults.empty() || std::ranges::count(plan.keys, "faults") > 0;
+    const auto hasBudget = [](const Variant& variant) { return variant.trafficBudget > 0.0; };
+    return plan.searches && !hasFaults && std::ranges::none_of(plan.variants, hasBudget);
+}
+
 const ParameterInfo* compare::couplingParameter(const std::string& protocol)
 {
     // Elastic gossip calls its moving rate "rho". EASGD has both keys, and its "rho" is something else.

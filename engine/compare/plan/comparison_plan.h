@@ -24,6 +24,8 @@ inline constexpr std::size_t kMaxVariants = 1000;
 inline constexpr std::size_t kMaxSeeds = 100;
 inline constexpr std::size_t kDefaultSeedCount = 5;
 inline constexpr std::size_t kDefaultSearchSeedCount = 10;
+/// With fewer defects in the test set, chance alone moves a score by about ten points, and a search cannot choose.
+inline constexpr int kMinTestedDefects = 30;
 /// Traffic meets its budget if it differs from it by at most this fraction.
 inline constexpr double kTrafficTolerance = 0.15;
 
@@ -59,17 +61,16 @@ struct Trial {
     std::uint64_t seed = 0;
     std::size_t variant = 0;  ///< Index into ComparisonPlan::variants.
     TunedValues tuned = {};
-    bool isTuning = false;  ///< True if the run serves a search to choose values, and enters no result.
-    /// The time on the run's clock at which a tuning run is given up. Unlike `stop.seconds`, it changes neither the
-    /// learning rate schedule nor the times of the evaluations.
-    std::optional<double> cutoffS = {};
+    bool isTuning = false;               ///< True if the run serves a search to choose values, and enters no result.
+    std::optional<double> cutoffS = {};  ///< See SearchLimits::cutoffS.
 };
 
 /// All runs of a comparison and what they have in common.
 struct ComparisonPlan {
     /// If true, each variant searches for the settings that it should use; see engine/compare/search/search.h.
     bool searches = false;
-    bool searchesRunningAverage = true;  ///< False for a search that version 3.1 has begun, which keeps its runs.
+    /// Set if a search has no runs, because the user's test set has only this many defects; see kMinTestedDefects.
+    std::optional<int> tooFewDefects;
     ScenarioDocument scenario;           ///< What the variants share.
     std::vector<std::string> protocols;  ///< The distinct protocols of the variants.
     std::vector<std::string> keys;       ///< The other keys that any variant sets.
@@ -112,10 +113,10 @@ struct ComparisonRequest {
     std::vector<VariedKey> vary = {};
     std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
     std::vector<std::uint64_t> seeds = {};    ///< If empty, five from the scenario's on, or ten for a search.
-    /// See ComparisonPlan::searches. Unless there are faults or traffic budgets, the runs then end at the target.
+    /// See ComparisonPlan::searches.
     bool tunes = false;
     /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
-    /// given and no variant has its own limit.
+    /// given and no variant has its own limit. A search keeps the limit, unless it has faults or traffic budgets.
     bool hasEqualTime = true;
     /// The document from which `scenario` was edited, if any. The plan notes where the edits replace its tuning.
     std::optional<ScenarioDocument> original = {};
@@ -125,7 +126,8 @@ struct ComparisonRequest {
 /// Plans a comparison for Comparison::start(), and validates every variant. An error names the key, its value and what
 /// is allowed. Variants that differ in how results are measured are refused, and so is a value that no variant can use.
 /// Variants that would be the same run only once.
-/// \param load  Needed for traffic budgets and to turn epochs into time. Planning then blocks on it.
+/// \param load  Needed for traffic budgets, to turn epochs into time, and to count the defects for a search on the
+///              user's data. Planning then blocks on it.
 Result<ComparisonPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
 
 /// The text of a scenario and the folder that its paths are relative to.

@@ -5,7 +5,9 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/variant_names.h"
 #include "engine/compare/plan/varied_keys.h"
+#include "engine/core/json/simple_values.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/learning/scores/inspection.h"
 #include "engine/scenario/key_labels.h"
 #include "engine/scenario/parser.h"
 
@@ -110,8 +112,11 @@ Result<void> writeSpecification(PlanDraft& draft, bool hasNotes)
     Json stored{{"schema_version", 1},  {"experiment", "comparison"}, {kNetworkModelKey, kNetworkModel},
                 {"scenario", document}, {"variants", Json::array()},  {"seeds", plan.seeds},
                 {"tune", plan.searches}};
-    if (plan.searches && plan.searchesRunningAverage) {
-        stored[kTuneRunningAverageKey] = true;
+    if (plan.searches) {
+        stored[kSearchRulesKey] = kSearchRules;
+    }
+    if (plan.tooFewDefects) {
+        stored[kTooFewDefectsKey] = *plan.tooFewDefects;
     }
     for (const VariantDraft& variant : draft.variants) {
         stored["variants"].push_back(
@@ -140,9 +145,7 @@ std::vector<std::string> variedAndTunedKeys(const ComparisonPlan& plan)
         return keys;
     }
     keys.emplace_back(kLearningRateKey);
-    if (plan.searchesRunningAverage) {
-        keys.emplace_back(kRunningAverageKey);
-    }
+    keys.emplace_back(kRunningAverageKey);
     for (const std::string& protocol : plan.protocols) {
         for (const ParameterInfo* tuned : {exchangeRateParameter(protocol), couplingParameter(protocol)}) {
             if (tuned != nullptr && std::ranges::count(keys, "protocol." + tuned->key) == 0) {
@@ -185,6 +188,40 @@ void addDifferenceNotes(ComparisonPlan& plan, const std::vector<Scenario>& scena
     }
 }
 
+/// Returns the number of test samples outside the good class or, if there is none, outside the largest class.
+int testedDefectsOf(const Dataset& data, const std::string& goodClass)
+{
+    std::vector<int> counts(data.classNames.size());
+    for (const auto label : data.test.labels) {
+        ++counts[label];
+    }
+    const std::optional<int> good = findGoodClass(data.classNames, goodClass);
+    return int(data.test.labels.size()) - (good ? counts[std::size_t(*good)] : std::ranges::max(counts));
+}
+
+/// Sets ComparisonPlan::tooFewDefects. A stored plan is read without its data, and so keeps what was counted.
+Result<void> countDefectsForSearch(PlanDraft& draft)
+{
+    const Scenario& common = draft.common();
+    if (!draft.plan.searches || common.workload != Workload::training || common.dataset.path.empty()) {
+        return {};
+    }
+    if (draft.isUnchangedStoredPlan()) {
+        if (draft.file.contains(kTooFewDefectsKey)) {
+            const Json& stored = draft.file[kTooFewDefectsKey];
+            GOSSIP_TRY_ASSIGN(const std::int64_t count, readInteger(stored, kTooFewDefectsKey, 0, kMinTestedDefects));
+            draft.plan.tooFewDefects = int(count);
+        }
+        return {};
+    }
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, draft.datasetOf(common));
+    const int defects = data ? testedDefectsOf(*data, common.dataset.import.goodClass) : kMinTestedDefects;
+    if (defects < kMinTestedDefects) {
+        draft.plan.tooFewDefects = defects;
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<void> completePlan(PlanDraft& draft)
@@ -195,6 +232,7 @@ Result<void> completePlan(PlanDraft& draft)
     makeVariantNamesUnique(plan);
     GOSSIP_TRY(draft.notes.read(draft.file.value("notes", Json::object()), "notes"));
     plan.notes = draft.notes.sentences(plan.protocols);
+    GOSSIP_TRY(countDefectsForSearch(draft));
     GOSSIP_TRY(writeSpecification(draft, !plan.notes.empty()));
     // These notes follow from the variants whenever the plan is read, so they are not stored.
     addDifferenceNotes(plan, scenarios);

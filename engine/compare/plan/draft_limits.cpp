@@ -21,13 +21,18 @@ bool hasFaults(const PlanDraft& draft)
     return !draft.common().faults.empty() || std::ranges::any_of(draft.variants, setsFaults);
 }
 
-/// Makes the runs of a search end at the target, unless what happens after it counts too.
+/// Returns what endsRunsEarly() will return for the plan.
+bool willEndRunsEarly(const PlanDraft& draft)
+{
+    const bool hasBudgets = !draft.file.value("match_traffic", Json::array()).empty();
+    return draft.plan.searches && !hasFaults(draft) && !hasBudgets;
+}
+
+/// Lets the target end the runs of a search, unless what happens after it counts too.
 Result<void> endSearchAtTarget(PlanDraft& draft)
 {
     const Scenario& common = draft.common();
-    const bool isSearchInTraining = draft.plan.searches && common.workload == Workload::training;
-    const bool hasBudgets = !draft.file.value("match_traffic", Json::array()).empty();
-    if (!isSearchInTraining || draft.isStoredPlan() || hasFaults(draft) || hasBudgets) {
+    if (!willEndRunsEarly(draft) || common.workload != Workload::training || draft.isStoredPlan()) {
         return {};
     }
     return draft.changeCommon({"stop.target_accuracy=" + Json(common.effectiveTargetAccuracy()).dump()});
@@ -67,7 +72,7 @@ Result<void> equalizeTime(PlanDraft& draft)
     GOSSIP_TRY(readChoice(equal, "equal", {"time", "epochs"}));
     const Scenario& common = draft.common();
     const bool isStepTimeGiven = common.workers.stepMs > 0.0 && !common.workers.measureStep;
-    if (equal != "time" || common.workload != Workload::training || !isStepTimeGiven ||
+    if (equal != "time" || common.workload != Workload::training || !isStepTimeGiven || willEndRunsEarly(draft) ||
         std::ranges::any_of(draft.variants, hasOwnStepLimit)) {
         return {};
     }

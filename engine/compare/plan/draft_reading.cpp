@@ -28,7 +28,7 @@ Result<void> checkFileHeader(const Json& file)
     GOSSIP_TRY(requireObject(file, "",
                              {"schema_version", "experiment", kNetworkModelKey, "description", "scenario", "set",
                               "protocols", "vary", "random", "variants", "match_traffic", "seeds", "tune",
-                              kTuneRunningAverageKey, "equal", "notes"}));
+                              kSearchRulesKey, kTooFewDefectsKey, "equal", "notes"}));
     if (file.value("schema_version", Json(1)) != 1) {
         return notAllowed("schema_version", file["schema_version"], {"1"});
     }
@@ -193,9 +193,6 @@ Result<void> readIntoDraft(PlanDraft& draft, const ScenarioResolver& resolver)
     GOSSIP_TRY(checkFileHeader(draft.file));
     GOSSIP_TRY(readCommonScenario(draft, resolver));
     GOSSIP_TRY_ASSIGN(draft.plan.searches, readBoolean(draft.file.value("tune", Json(false)), "tune"));
-    const bool isStoredPlan = draft.file.contains(kNetworkModelKey);
-    const Json tunesAverage = draft.file.value(kTuneRunningAverageKey, Json(!isStoredPlan));
-    GOSSIP_TRY_ASSIGN(draft.plan.searchesRunningAverage, readBoolean(tunesAverage, kTuneRunningAverageKey));
     GOSSIP_TRY(readSeeds(draft));
     GOSSIP_TRY(readListedVariants(draft));
     GOSSIP_TRY(multiplyByProtocols(draft));

@@ -19,8 +19,10 @@ inline constexpr const char* kNetworkModelKey = "network_model";
 inline constexpr const char* kNetworkModel = "tcp";
 inline constexpr const char* kLearningRateKey = "training.learning_rate";
 inline constexpr const char* kRunningAverageKey = "training.running_average";
-/// A stored plan has this key since version 4; see ComparisonPlan::searchesRunningAverage.
-inline constexpr const char* kTuneRunningAverageKey = "tune_running_average";
+/// A stored search has this key since version 4. The rounds of one without it cannot be planned again.
+inline constexpr const char* kSearchRulesKey = "search_rules";
+inline constexpr int kSearchRules = 4;
+inline constexpr const char* kTooFewDefectsKey = "too_few_defects";  ///< Stores ComparisonPlan::tooFewDefects.
 
 /// Returns the settings that an object such as {"network.loss": 0.1} stands for.
 Settings settingsOf(const Json& values);
@@ -50,6 +52,10 @@ Result<void> planFirstRound(ComparisonPlan& plan);
 /// A scenario can give "measure" as its step time, to have it timed on this PC. Each run would then get a different
 /// value, so this returns \p plan with the step time of \p measured for all of them.
 Result<ComparisonPlan> withMeasuredSettings(const ComparisonPlan& plan, const Scenario& measured);
+
+/// Returns true if \p plan is a search whose runs may end before the scenario's limits. With faults or traffic budgets,
+/// only whole runs can be judged.
+bool endsRunsEarly(const ComparisonPlan& plan);
 
 /// Returns the description of TunedValues::coupling, or null if \p protocol has none.
 const ParameterInfo* couplingParameter(const std::string& protocol);

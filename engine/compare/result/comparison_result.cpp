@@ -8,9 +8,9 @@
 #include "engine/compare/result/sweep.h"
 #include "engine/compare/result/variant_result.h"
 #include "engine/compare/result/verdict.h"
+#include "engine/compare/search/search.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
-#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
@@ -83,7 +83,7 @@ std::vector<VariantEvidence> measureVariants(ComparisonResult& result, const Com
     const ComparisonPlan& plan = outcome.plan;
     std::vector<VariantEvidence> evidence(plan.variants.size());
     for (std::size_t i = 0; i < plan.variants.size(); ++i) {
-        // A tuned comparison of version 3.0 that was stopped early may have no run of a variant.
+        // A tuned comparison of version 3 that was stopped early may have no run of a variant.
         const auto found = std::ranges::find(plan.runs, i, &Trial::variant);
         const Trial firstRun = found != plan.runs.end() ? *found : compare::untunedTrial(plan, i);
         result.variants.push_back(measureVariant(result, firstRun, rowsLike(outcome, firstRun), folder, evidence[i]));
@@ -91,40 +91,49 @@ std::vector<VariantEvidence> measureVariants(ComparisonResult& result, const Com
     return evidence;
 }
 
-/// Sets the points of a search. Returns the values behind each.
-std::vector<VariantEvidence> measurePoints(ComparisonResult& result, const ComparisonOutcome& outcome,
-                                           const std::string& folder)
+/// Sets the finalists of a search. Returns the values behind each.
+std::vector<VariantEvidence> measureFinalists(ComparisonResult& result, const ComparisonOutcome& outcome,
+                                              const std::string& folder)
 {
     std::vector<VariantEvidence> evidence;
     for (const Trial& run : outcome.plan.runs) {
         if (run.isTuning || run.seed != outcome.plan.seeds.front()) {
             continue;
         }
-        VariantRows rows = rowsLike(outcome, run);
-        if (rows.size() < outcome.plan.seeds.size()) {
-            rows.clear();
-        }
-        result.points.push_back(measureVariant(result, run, rows, folder, evidence.emplace_back()));
+        result.finalists.push_back(
+            measureVariant(result, run, rowsLike(outcome, run), folder, evidence.emplace_back()));
     }
     return evidence;
 }
 
-/// Makes each variant of a search its recommended point. Returns the values behind each.
-std::vector<VariantEvidence> adoptRecommendedPoints(ComparisonResult& result,
-                                                    const std::vector<VariantEvidence>& pointEvidence)
+/// Makes each variant of a search its best finalist. Returns the values behind each.
+std::vector<VariantEvidence> adoptBestFinalists(ComparisonResult& result,
+                                                const std::vector<VariantEvidence>& finalistEvidence)
 {
     std::vector<VariantEvidence> evidence(result.plan.variants.size());
     for (std::size_t i = 0; i < evidence.size(); ++i) {
         result.variants.push_back(measureVariant(result, compare::untunedTrial(result.plan, i), {}, {}, evidence[i]));
     }
-    for (std::size_t i = 0; i < result.points.size(); ++i) {
-        const VariantResult& point = result.points[i];
-        if (result.isRecommended(point)) {
-            result.variants[point.firstRun.variant] = point;
-            evidence[point.firstRun.variant] = pointEvidence[i];
+    for (std::size_t i = 0; i < result.finalists.size(); ++i) {
+        const VariantResult& finalist = result.finalists[i];
+        if (result.isRecommended(finalist)) {
+            result.variants[finalist.firstRun.variant] = finalist;
+            evidence[finalist.firstRun.variant] = finalistEvidence[i];
         }
     }
     return evidence;
+}
+
+std::vector<TuningResult> tuningResultsOf(const ComparisonOutcome& outcome)
+{
+    std::vector<TuningResult> results;
+    for (std::size_t variant = 0; variant < outcome.plan.variants.size(); ++variant) {
+        for (const compare::TriedSetting& setting : compare::triedSettings(outcome.plan, variant, outcome.rows, true)) {
+            const compare::Standings alone = compare::standingsOf({setting.runs}, outcome.plan.firstScenario);
+            results.push_back({variant, alone.scores.front(), alone.isByTarget});
+        }
+    }
+    return results;
 }
 
 /// Returns the variants that compete, the best first: those with a result and the largest traffic budget. If the
@@ -173,14 +182,14 @@ LocalizedText verdictCondition(const ComparisonResult& result)
     return condition;
 }
 
-/// See ComparisonResult::ranksByTime. While a search goes on, any of its points counts.
+/// See ComparisonResult::ranksByTime. While a search goes on, any of its settings counts.
 bool isRankedByTime(const ComparisonResult& result)
 {
     // A target that the untrained model meets says nothing about speed.
     const auto takesTime = [](const VariantResult& variant) {
         return variant.timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
     };
-    if (!result.isComplete && std::ranges::any_of(result.points, takesTime)) {
+    if (std::ranges::any_of(result.tuning, &TuningResult::keepsTarget)) {
         return true;
     }
     return result.leader && takesTime(result.variants[*result.leader]);
@@ -194,8 +203,8 @@ LocalizedText undecidedVerdict(const ComparisonOutcome& outcome)
 }
 
 /// Sets the verdict of a complete comparison, and what goes with it.
-void decide(ComparisonResult& result, const std::vector<VariantEvidence>& evidence,
-            const std::vector<VariantEvidence>& pointEvidence)
+void decide(ComparisonResult& result, const ComparisonOutcome& outcome, const std::vector<VariantEvidence>& evidence,
+            const std::vector<VariantEvidence>& finalistEvidence)
 {
     const compare::Verdict verdict = compare::verdictOf(result, evidence);
     result.hasWinner = verdict.hasWinner;
@@ -204,10 +213,11 @@ void decide(ComparisonResult& result, const std::vector<VariantEvidence>& eviden
         return;
     }
     if (result.plan.searches && compare::shareTestSet(result, evidence)) {
-        const compare::Recommendation advice = compare::recommendationOf(result, evidence, pointEvidence);
-        result.recommended = advice.variant;
-        result.verdict = advice.headline;
-        result.explanation = advice.explanation;
+        std::vector<VariantRows> finalistRows;
+        for (const VariantResult& finalist : result.finalists) {
+            finalistRows.push_back(rowsLike(outcome, finalist.firstRun));
+        }
+        compare::addAdvice(result, finalistRows, finalistEvidence);
     }
     const LocalizedText condition = verdictCondition(result);
     if (!condition.text.empty()) {
@@ -243,34 +253,16 @@ const std::optional<Estimate>& ComparisonResult::trafficOf(const VariantResult& 
     return ranksByTime ? variant.bytesToTarget : variant.bytesSent;
 }
 
-std::vector<std::size_t> ComparisonResult::pointsOf(std::size_t variant) const
+bool ComparisonResult::isRecommended(const VariantResult& finalist) const
 {
-    std::vector<std::size_t> own;
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        if (points[i].firstRun.variant == variant && points[i].runs > 0) {
-            own.push_back(i);
-        }
-    }
-    std::ranges::sort(own, {}, [this](std::size_t i) { return points[i].firstRun.tuned.exchangeRate; });
-    const ParameterInfo* rate = exchangeRateParameter(plan.variants[variant].protocol);
-    const bool isPeriod = rate != nullptr && rate->integer;
-    if (isPeriod) {
-        std::ranges::reverse(own);
-    }
-    return own;
-}
-
-bool ComparisonResult::isRecommended(const VariantResult& point) const
-{
-    return plan.recommended[point.firstRun.variant] == point.firstRun.tuned;
+    return plan.recommended[finalist.firstRun.variant] == finalist.firstRun.tuned;
 }
 
 std::vector<LocalizedText> ComparisonResult::headline() const
 {
-    if (explanation.text.empty()) {
-        return {verdict};
-    }
-    return {verdict, explanation};
+    std::vector<LocalizedText> sentences = {verdict};
+    sentences.insert(sentences.end(), explanation.begin(), explanation.end());
+    return sentences;
 }
 
 bool ComparisonResult::matchesTraffic() const
@@ -285,13 +277,19 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     result.isComplete = outcome.isComplete;
     result.networkKeys = crossedNetworkKeys(outcome.plan);
     result.sweptKey = compare::sweptKeyOf(outcome.plan);
-    std::vector<VariantEvidence> pointEvidence;
+    std::vector<VariantEvidence> finalistEvidence;
     std::vector<VariantEvidence> evidence;
     if (outcome.plan.searches) {
-        pointEvidence = measurePoints(result, outcome, folder);
-        evidence = adoptRecommendedPoints(result, pointEvidence);
+        finalistEvidence = measureFinalists(result, outcome, folder);
+        evidence = adoptBestFinalists(result, finalistEvidence);
     } else {
         evidence = measureVariants(result, outcome, folder);
+    }
+    if (outcome.plan.searches && !outcome.isComplete) {
+        result.tuning = tuningResultsOf(outcome);
+    }
+    if (!outcome.rows.empty()) {
+        result.modelParameters = outcome.rows.front().modelParameters;
     }
     result.ranking = rankedVariants(result);
     if (!result.ranking.empty()) {
@@ -301,10 +299,12 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     result.notes = outcome.plan.notes;
     if (!result.isComplete) {
         result.verdict = undecidedVerdict(outcome);
+    } else if (result.plan.tooFewDefects) {
+        compare::addTooFewDefectsVerdict(result);
     } else if (result.plan.hasLargerModel) {
         compare::addPaceVerdict(result);
     } else {
-        decide(result, evidence, pointEvidence);
+        decide(result, outcome, evidence, finalistEvidence);
     }
     return result;
 }

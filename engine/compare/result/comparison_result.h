@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/compare/comparison.h"
+#include "engine/compare/search/standings.h"
 #include "engine/core/result.h"
 #include "engine/learning/scores/statistics.h"
 #include "engine/run/metrics/ranking.h"
@@ -30,14 +31,15 @@ struct TimeToAccuracy {
     double accuracy = 0.0;
 };
 
-/// One variant, or one point of a search, as means over its finished runs. A metric is nullopt unless all of them have
-/// it. Scores are fractions in the scenario's `evaluation.metric`.
+/// One variant, or one finalist of a search, as means over its finished runs. A metric is nullopt unless all of them
+/// have it. Scores are fractions in the scenario's `evaluation.metric`.
 struct VariantResult {
     Variant variant;
     LocalizedText name;          ///< Such as "GoSGD, Latency 20 ms". It includes the traffic budget.
     LocalizedText series;        ///< The name without the traffic budget and ComparisonResult::networkKeys.
     LocalizedText line;          ///< The name without the traffic budget and ComparisonResult::sweptKey.
     Trial firstRun;              ///< In a search, it has the tuned values.
+    std::string collective;      ///< The value of `protocol.collective` that its runs used, or empty.
     int runs = 0;                ///< Number of its runs that have ended.
     int reached = 0;             ///< Number of runs that reached the target accuracy.
     bool hasLostTarget = false;  ///< True if those runs ended clearly below the target on average.
@@ -57,6 +59,7 @@ struct VariantResult {
     /// makes them lower bounds.
     std::optional<Estimate> bytesToTarget;
     std::optional<Estimate> timeToTargetS;
+    std::optional<Estimate> stepsToTarget;  ///< Per worker. It is set if all runs reached the target.
     /// By rising accuracy. Unlike the mean accuracy at each time, they meet the target at `timeToTargetS`, where they
     /// end. Empty if no run reached the target.
     std::vector<TimeToAccuracy> timesToAccuracy;
@@ -79,14 +82,33 @@ struct VariantResult {
     }
 };
 
+/// A setting that a search has tried on validation data.
+struct TuningResult {
+    std::size_t variant = 0;
+    compare::SettingScore score;
+    bool keepsTarget = false;
+};
+
+/// What a complete search advises.
+struct Advice {
+    /// Indices into ComparisonResult::finalists: the best of each variant, and the scenario as it is. The first is the
+    /// one to use, and the others follow by rank.
+    std::vector<std::size_t> finalists;
+    std::vector<compare::SettingScore> scores;  ///< One for each of those.
+    std::optional<double> level;                ///< The score that these time; see compare::Standings::level.
+    std::size_t present = 0;                    ///< The finalist that is the scenario as it is.
+};
+
 /// A comparison as far as it has run.
 struct ComparisonResult {
     ComparisonPlan plan;
-    /// In the order of the plan. In a search, each is its recommended point, and has no runs until that is measured.
+    /// In the order of the plan. In a search, each is its best finalist, and has no runs until that is known.
     std::vector<VariantResult> variants;
-    /// Only in a search: the points that are planned so far, each without runs until all of them have ended. Later
-    /// results of the same search only append to this list.
-    std::vector<VariantResult> points;
+    /// Only in a search: the finalists so far. Later results of the same search only append to this list.
+    std::vector<VariantResult> finalists;
+    std::vector<TuningResult> tuning;  ///< Only in a search that is not complete.
+    std::optional<Advice> advice;      ///< Only in a complete search, if any variant has a result.
+    std::size_t modelParameters = 0;   ///< Of the first run that has ended, or 0.
     bool isComplete = false;
     /// True if a competing variant reached the target and kept it. Otherwise qualityOf() ranks the variants.
     bool ranksByTime = false;
@@ -96,10 +118,9 @@ struct ComparisonResult {
     /// varied number, or else the model size.
     std::optional<std::string> sweptKey;
     LocalizedText verdict;                   ///< It gives a factor only if there is a winner.
-    LocalizedText explanation;               ///< A sentence that adds to the verdict. It may be empty.
+    std::vector<LocalizedText> explanation;  ///< Sentences that add to the verdict.
     std::vector<std::size_t> ranking;        ///< The variants that compete, the best first.
-    std::optional<std::size_t> leader;       ///< The first of `ranking`.
-    std::optional<std::size_t> recommended;  ///< The variant that a complete search advises to use.
+    std::optional<std::size_t> leader;       ///< The first of `ranking`, or the variant that `advice` names.
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
     std::vector<LocalizedText> notes;  ///< Those of the plan, and those that follow from the results.
 
@@ -115,11 +136,9 @@ struct ComparisonResult {
     [[nodiscard]] std::optional<double> sweptValueOf(const VariantResult& variant) const;
     /// Returns the indices of the variants, grouped by VariantResult::line.
     [[nodiscard]] std::vector<std::vector<std::size_t>> lines() const;
-    /// Returns the indices of the measured points of a variant, from its lowest to its highest exchange rate.
-    [[nodiscard]] std::vector<std::size_t> pointsOf(std::size_t variant) const;
-    /// Returns true if \p point is the recommended one of its variant.
-    [[nodiscard]] bool isRecommended(const VariantResult& point) const;
-    /// Returns the verdict and, if there is one, the explanation.
+    /// Returns true if \p finalist is the best one of its variant.
+    [[nodiscard]] bool isRecommended(const VariantResult& finalist) const;
+    /// Returns the verdict and the explanation.
     [[nodiscard]] std::vector<LocalizedText> headline() const;
     /// Returns true if any variant has a traffic budget.
     [[nodiscard]] bool matchesTraffic() const;
@@ -129,19 +148,17 @@ struct ComparisonResult {
 /// whose predictions are unreadable gets a warning and no score.
 ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::string& folder);
 
-/// Returns the settings ("key=value") that give the compared scenario the protocol and tuned values of a point
-/// (Marker::item), or of the overall recommendation if \p item is -1. Empty if there is none yet.
-Settings settingsOfPoint(const ComparisonResult& result, int item);
+/// Returns the settings ("key=value") that repeat a finalist (Marker::item) in the compared scenario, or the advised
+/// one if \p item is -1. They include the step time and the collective, so they also hold on real PCs, which are not
+/// told about their network. Empty if there is no such finalist yet.
+Settings settingsOfFinalist(const ComparisonResult& result, int item);
 
-/// Like settingsOfPoint(), but fair to any rival in the Lab: each compared protocol gets its own recommended values,
-/// and the others keep theirs.
+/// Like settingsOfFinalist(), but for the Lab, which knows the network and the step time. It is fair to any rival: each
+/// compared protocol gets its own recommended values, and the others keep theirs.
 Settings settingsForRace(const ComparisonResult& result, int item);
 
-/// Returns the tuned exchange rate of \p run in short form, such as "p = 10 %".
-std::optional<LocalizedText> exchangeRateLabel(const Trial& run);
-
-/// Returns all tuned values of \p run, such as "τ = 10, α = 0.5, learning rate 0.4".
-std::optional<LocalizedText> tunedValuesLabel(const Trial& run);
+/// Returns all tuned values of \p variant, such as "τ = 10, α = 0.5, learning rate 0.4".
+std::optional<LocalizedText> tunedValuesLabel(const VariantResult& variant);
 
 /// Qualifies the time or traffic \p amount that \p variant needed for the target, if some or all of its runs missed
 /// or lost that.
@@ -156,10 +173,10 @@ std::string formatTimeToTarget(const VariantResult& variant);
 /// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));
 
-/// Returns the contents of comparison.csv, which has one row per variant or, in a search, per point.
+/// Returns the contents of comparison.csv, which has one row per variant or, in a search, per finalist.
 std::string comparisonCsv(const ComparisonResult& result);
 
-/// Returns the verdict, the variants and the points as JSON. Each is a row as in comparisonCsv(), with its
+/// Returns the verdict, the variants and the finalists as JSON. Each is a row as in comparisonCsv(), with its
 /// `times_to_accuracy` and the `settings` that give the scenario its values.
 std::string comparisonJson(const ComparisonResult& result);
 

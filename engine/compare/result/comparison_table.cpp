@@ -60,15 +60,14 @@ void addPaceColumns(Json& row, const VariantResult& result)
     row["needed_mbps"] = numberOrNull(result.pace.neededMbps);
 }
 
-/// Returns the warnings and notes of a variant as one text.
-std::string remarksText(const VariantResult& result)
+std::string sentencesText(const std::vector<LocalizedText>& sentences)
 {
     std::string text;
-    for (const LocalizedText& remark : result.remarks()) {
+    for (const LocalizedText& sentence : sentences) {
         if (!text.empty()) {
             text += ' ';
         }
-        text += remark.str();
+        text += sentence.str();
     }
     return text;
 }
@@ -82,7 +81,7 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     }
     if (plan.hasLargerModel) {
         addPaceColumns(row, result);
-        row["warnings"] = remarksText(result);
+        row["warnings"] = sentencesText(result.remarks());
         return row;
     }
     if (hasTunedValues(plan)) {
@@ -90,6 +89,7 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
         row["recommended"] = int(!plan.searches || plan.recommended[run.variant] == run.tuned);
         row[compare::kLearningRateKey] = numberOrNull(run.tuned.learningRate);
         row["exchange_rate"] = numberOrNull(run.tuned.exchangeRate);
+        row["collective"] = result.collective;
         row["coupling"] = numberOrNull(run.tuned.coupling);
         row[compare::kRunningAverageKey] = numberOrNull(run.tuned.runningAverage);
     }
@@ -108,7 +108,7 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     addEstimateColumns(row, "waited_share", result.waitedShare);
     addEstimateColumns(row, "bytes_to_target", result.bytesToTarget);
     addEstimateColumns(row, "time_to_target_s", result.timeToTargetS);
-    row["warnings"] = remarksText(result);
+    row["warnings"] = sentencesText(result.remarks());
     return row;
 }
 
@@ -120,16 +120,15 @@ std::string csvCellText(const Json& value)
     return value.is_string() ? value.get<std::string>() : value.dump();
 }
 
-/// Returns the measured points of a search, variant by variant.
-std::vector<const VariantResult*> measuredPoints(const ComparisonResult& result)
+std::vector<const VariantResult*> measuredFinalists(const ComparisonResult& result)
 {
-    std::vector<const VariantResult*> points;
-    for (std::size_t variant = 0; variant < result.variants.size(); ++variant) {
-        for (const std::size_t point : result.pointsOf(variant)) {
-            points.push_back(&result.points[point]);
+    std::vector<const VariantResult*> measured;
+    for (const VariantResult& finalist : result.finalists) {
+        if (finalist.runs > 0) {
+            measured.push_back(&finalist);
         }
     }
-    return points;
+    return measured;
 }
 
 /// Returns variantRowJson() with the lists that a table cannot hold.
@@ -154,7 +153,7 @@ std::string comparisonCsv(const ComparisonResult& result)
     for (const auto& column : header.items()) {
         columns.push_back(column.key());
     }
-    std::vector<const VariantResult*> rows = measuredPoints(result);
+    std::vector<const VariantResult*> rows = measuredFinalists(result);
     if (!result.plan.searches) {
         for (const VariantResult& variant : result.variants) {
             rows.push_back(&variant);
@@ -175,7 +174,7 @@ std::string comparisonJson(const ComparisonResult& result)
     Json document{{"schema_version", 1},
                   {"is_complete", result.isComplete},
                   {"verdict", result.verdict.str()},
-                  {"explanation", result.explanation.str()},
+                  {"explanation", sentencesText(result.explanation)},
                   {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
                   {"notes", Json::array()},
                   {"seeds", result.plan.seeds},
@@ -184,10 +183,11 @@ std::string comparisonJson(const ComparisonResult& result)
         document["variants"].push_back(variantJson(result.plan, variant));
     }
     if (result.plan.searches) {
-        document["recommended"] = result.recommended ? Json(result.variants[*result.recommended].name.str()) : Json();
+        document["recommended"] = result.advice ? Json(result.variants[*result.leader].name.str()) : Json();
+        document["recommended_settings"] = settingsOfFinalist(result, -1);
         document["points"] = Json::array();
-        for (const VariantResult* point : measuredPoints(result)) {
-            document["points"].push_back(variantJson(result.plan, *point));
+        for (const VariantResult* finalist : measuredFinalists(result)) {
+            document["points"].push_back(variantJson(result.plan, *finalist));
         }
     }
     for (const LocalizedText& note : result.notes) {

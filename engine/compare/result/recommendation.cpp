@@ -1,136 +1,254 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/result/recommendation.h"
 
-#include "engine/compare/plan/planning.h"
+#include "engine/compare/search/search_space.h"
 #include "engine/core/text/format.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace gossip::compare {
 
 namespace {
 
-/// Returns the mean traffic that goes with the value by which \p variant is ranked.
-double rankedTraffic(const ComparisonResult& result, const VariantResult& variant)
-{
-    return result.trafficOf(variant).value_or(Estimate()).mean;
-}
+/// A difference in the share of the time that the workers wait explains a lead from this size on.
+constexpr double kNotableWaitedShare = 0.1;
 
-/// Returns true if \p rival, which ties with \p leader, may be recommended in its place.
-bool canReplaceLeader(const ComparisonResult& result, const VariantResult& rival, const VariantResult& leader)
-{
-    // With few or widely scattered runs, even a much slower rival ties.
-    constexpr double kMaxSlowdown = 1.2;
-    if (!rival.warnings.empty() || int(result.plan.seeds.size()) < kMinSeedsForClaim) {
-        return false;
-    }
-    if (!result.ranksByTime) {
-        return true;
-    }
-    return rival.reached >= leader.reached && rival.timeToTargetS->mean <= kMaxSlowdown * leader.timeToTargetS->mean;
-}
+/// Puts the advice of a search into words. A place is an index into Advice::finalists, and place 0 is advised.
+class AdviceWriter {
+public:
+    AdviceWriter(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
+        : m_result(result),
+          m_advice(*result.advice),
+          m_evidence(evidence)
+    {}
 
-/// Returns the leader, or the one among the rivals \p tied with it that sends least.
-std::size_t variantToUse(const ComparisonResult& result, const std::vector<std::size_t>& tied)
-{
-    const VariantResult& leader = result.variants[*result.leader];
-    std::size_t chosen = *result.leader;
-    for (const std::size_t index : tied) {
-        const VariantResult& rival = result.variants[index];
-        const bool sendsLess = rankedTraffic(result, rival) < rankedTraffic(result, result.variants[chosen]);
-        if (sendsLess && canReplaceLeader(result, rival, leader)) {
-            chosen = index;
+    [[nodiscard]] std::vector<LocalizedText> toKeepTheDefault() const
+    {
+        const LocalizedText advice{GOSSIP_TEXT("It does not matter; keep %1 as it is."), {name(0)}};
+        if (!m_advice.level) {
+            return {advice, {GOSSIP_TEXT("All protocols end about equally well."), {}}};
         }
+        const auto [fastest, slowest] = std::ranges::minmax(m_advice.scores, {}, &SettingScore::timeS);
+        return {advice,
+                {GOSSIP_TEXT("All protocols reach %1 in %2 to %3 s."),
+                 {level(), formatSeconds(fastest.timeS), formatSeconds(slowest.timeS)}}};
     }
-    return chosen;
-}
 
-LocalizedText adviceToUse(const ComparisonResult& result, const VariantResult& chosen)
-{
-    const Scenario& scenario = result.plan.firstScenario;
-    const std::string target = formatCompactPercent(scenario.effectiveTargetAccuracy());
-    const std::string traffic = formatBytes(rankedTraffic(result, chosen));
-    if (result.ranksByTime) {
-        const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatTimeToTarget(chosen)}};
-        if (chosen.reached < chosen.runs) {
-            return {GOSSIP_TEXT("Use %1, but allow more time: it reaches %2 in only %3 of %4 runs."),
-                    {chosen.series, target, std::to_string(chosen.reached), std::to_string(chosen.runs)}};
+    [[nodiscard]] std::vector<LocalizedText> toUseTheBest() const
+    {
+        std::vector<LocalizedText> sentences = {whatToUse()};
+        if (const std::optional<std::size_t> rival = runnerUp(); rival && !score(*rival).isUndecided) {
+            addReason(sentences, *rival);
+            if (score(*rival).qualifies) {
+                sentences.push_back(tradeOf(*rival));
+            }
         }
-        return {GOSSIP_TEXT("Use %1: it reaches %2 in %3, and sends %4."), {chosen.series, target, time, traffic}};
+        for (std::size_t place = 1; place < m_advice.scores.size(); ++place) {
+            if (score(place).isUndecided && m_result.isRecommended(finalist(place))) {
+                sentences.push_back({GOSSIP_TEXT("%1 is undecided: it had used up its steps after %2 s."),
+                                     {name(place), formatSeconds(finalist(place).timeS->mean)}});
+            }
+        }
+        return sentences;
     }
-    const std::string quality = formatQuality(result.qualityOf(chosen)->mean, result.quality());
-    const LocalizedText advice{GOSSIP_TEXT("Use %1: its %2 is %3, and it sends %4."),
-                               {chosen.series, qualityName(result), quality, traffic}};
-    const bool hasTarget = scenario.workload == Workload::training && scenario.effectiveTargetAccuracy() > 0.0;
-    if (std::ranges::any_of(result.variants, &VariantResult::hasLostTarget)) {
-        return {GOSSIP_TEXT("Nothing keeps %1. %2"), {target, advice}};
-    }
-    if (hasTarget && chosen.reached == 0) {
-        return {GOSSIP_TEXT("Nothing reaches %1. %2"), {target, advice}};
-    }
-    return advice;
-}
 
-/// \param tied  The rivals that tie with the leader. There must be one.
-LocalizedText tieExplanation(const ComparisonResult& result, std::size_t chosen, const std::vector<std::size_t>& tied)
-{
-    if (chosen == *result.leader) {
-        return {GOSSIP_TEXT("Its lead over %1 is too close to call in %2 runs."),
-                {result.variants[tied.front()].series, std::to_string(result.plan.seeds.size())}};
+private:
+    [[nodiscard]] const VariantResult& finalist(std::size_t place) const
+    {
+        return m_result.finalists[m_advice.finalists[place]];
     }
-    const VariantResult& leader = result.variants[*result.leader];
-    return {GOSSIP_TEXT("If traffic does not matter, use %1: it sends %2, and has a lead that may be luck."),
-            {leader.series, formatBytes(rankedTraffic(result, leader))}};
-}
+    [[nodiscard]] const SettingScore& score(std::size_t place) const { return m_advice.scores[place]; }
+    [[nodiscard]] const LocalizedText& name(std::size_t place) const { return finalist(place).series; }
+    [[nodiscard]] std::string level() const { return formatCompactPercent(*m_advice.level); }
+    [[nodiscard]] std::string quality(std::size_t place) const
+    {
+        return formatQuality(score(place).quality.value_or(0.0), m_result.quality());
+    }
+    [[nodiscard]] double waitedShare(std::size_t place) const
+    {
+        return finalist(place).waitedShare.value_or(Estimate()).mean;
+    }
 
-/// Says what the highest exchange rate of a variant would gain, if that is not the recommended one.
-std::optional<LocalizedText> higherRateExplanation(const ComparisonResult& result, std::size_t variant,
-                                                   const VariantEvidence& evidence,
-                                                   const std::vector<VariantEvidence>& pointEvidence)
-{
-    const VariantResult& own = result.variants[variant];
-    if (!result.ranksByTime || own.reached < own.runs || own.hasLostTarget) {
+    /// Returns the place of the best finalist of another variant.
+    [[nodiscard]] std::optional<std::size_t> runnerUp() const
+    {
+        for (std::size_t place = 1; place < m_advice.scores.size(); ++place) {
+            if (finalist(place).firstRun.variant != finalist(0).firstRun.variant) {
+                return place;
+            }
+        }
         return std::nullopt;
     }
-    const std::size_t densest = result.pointsOf(variant).back();
-    const VariantResult& other = result.points[densest];
-    const double trafficRatio = rankedTraffic(result, other) / rankedTraffic(result, own);
-    if (!(trafficRatio > kClearTrafficRatio)) {
-        return std::nullopt;
+
+    [[nodiscard]] LocalizedText whatToUse() const
+    {
+        const std::string time = formatSeconds(score(0).timeS);
+        const std::string traffic = formatBytes(score(0).bytes);
+        if (m_result.ranksByTime) {
+            return {GOSSIP_TEXT("Use %1: it reaches %2 in %3 s, and sends %4."), {name(0), level(), time, traffic}};
+        }
+        const LocalizedText advice{GOSSIP_TEXT("Use %1: its %2 is %3, for %4 s and %5 of traffic."),
+                                   {name(0), qualityName(m_result), quality(0), time, traffic}};
+        const Scenario& scenario = m_result.plan.firstScenario;
+        if (!hasTarget(scenario)) {
+            return advice;
+        }
+        const std::string target = formatCompactPercent(scenario.effectiveTargetAccuracy());
+        return {GOSSIP_TEXT("Nothing keeps %1 in every run. %2"), {target, advice}};
     }
-    std::vector<TextArgument> arguments{own.series, *exchangeRateLabel(own.firstRun),
-                                        *exchangeRateLabel(other.firstRun), formatRatio(trafficRatio)};
-    const Difference gain = logTimeRatio(evidence, pointEvidence[densest]);
-    if (gain.isSignificant && gain.mean > 0.0) {
-        arguments.emplace_back(formatPercent(1.0 - other.timeToTargetS->mean / own.timeToTargetS->mean, 0));
-        return LocalizedText{GOSSIP_TEXT("With %1, %2 is a compromise. At %3 it sends %4 times as much, and takes %5 "
-                                         "less time."),
-                             arguments};
+
+    void addReason(std::vector<LocalizedText>& sentences, std::size_t rival) const
+    {
+        if (!score(rival).isUsable) {
+            return;  // Its warning says why.
+        }
+        if (!score(rival).qualifies) {
+            sentences.push_back(shortfallOf(rival));
+        } else if (score(rival).timeS <= kTieFactor * score(0).timeS && score(rival).bytes > score(0).bytes) {
+            sentences.push_back({GOSSIP_TEXT("It is about as fast as any, and sends the least of those."), {}});
+        } else if (waitedShare(rival) >= waitedShare(0) + kNotableWaitedShare) {
+            sentences.push_back({GOSSIP_TEXT("%1 spends %2 of the time waiting for the others."),
+                                 {name(rival), formatPercent(waitedShare(rival), 0)}});
+        } else if (const std::optional<LocalizedText> steps = fewerStepsThan(rival)) {
+            sentences.push_back(*steps);
+        }
     }
-    return LocalizedText{GOSSIP_TEXT("With %1, %2 is enough. At %3 it sends %4 times as much, and is not clearly "
-                                     "faster."),
-                         arguments};
+
+    [[nodiscard]] LocalizedText shortfallOf(std::size_t rival) const
+    {
+        if (m_result.ranksByTime) {
+            return {GOSSIP_TEXT("The next best, %1, keeps %2 in %3 of %4 runs, and ends at %5."),
+                    {name(rival), level(), std::to_string(score(rival).keptRuns), std::to_string(finalist(rival).runs),
+                     quality(rival)}};
+        }
+        return {GOSSIP_TEXT("The next best, %1, ends at %2."), {name(rival), quality(rival)}};
+    }
+
+    [[nodiscard]] std::optional<LocalizedText> fewerStepsThan(std::size_t rival) const
+    {
+        const auto stepsOf = [this](std::size_t place) {
+            return std::uint64_t(std::round(finalist(place).stepsToTarget.value_or(Estimate()).mean));
+        };
+        if (!m_result.ranksByTime || kTieFactor * double(stepsOf(0)) >= double(stepsOf(rival))) {
+            return std::nullopt;
+        }
+        if (waitedShare(0) >= waitedShare(rival) + kNotableWaitedShare) {
+            return LocalizedText{
+                GOSSIP_TEXT("It waits %1 of the time, but needs only %2 steps, against %3."),
+                {formatPercent(waitedShare(0), 0), formatCount(stepsOf(0)), formatCount(stepsOf(rival))}};
+        }
+        return LocalizedText{GOSSIP_TEXT("It needs only %1 steps, against %2."),
+                             {formatCount(stepsOf(0)), formatCount(stepsOf(rival))}};
+    }
+
+    [[nodiscard]] LocalizedText timeAgainstAdvised(std::size_t rival) const
+    {
+        const double laterS = score(rival).timeS - score(0).timeS;
+        if (formatSeconds(score(rival).timeS) == formatSeconds(score(0).timeS)) {
+            return {GOSSIP_TEXT("as fast"), {}};
+        }
+        const LocalizedText difference{laterS > 0.0 ? GOSSIP_TEXT("%1 s slower") : GOSSIP_TEXT("%1 s faster"),
+                                       {formatSignificant(std::abs(laterS), std::abs(laterS) < 100.0 ? 2 : 5)}};
+        const auto evidenceOf = [this](std::size_t place) { return m_evidence[m_advice.finalists[place]]; };
+        if (m_result.ranksByTime && !logTimeRatio(evidenceOf(rival), evidenceOf(0)).isSignificant) {
+            return {GOSSIP_TEXT("%1 (which may be chance)"), {difference}};
+        }
+        return difference;
+    }
+
+    [[nodiscard]] LocalizedText tradeOf(std::size_t rival) const
+    {
+        const LocalizedText time = timeAgainstAdvised(rival);
+        const double ratio = score(rival).bytes / score(0).bytes;
+        if (!std::isnormal(ratio) || formatRatio(ratio) == "1") {
+            return {GOSSIP_TEXT("%1 would be %2, and send %3."), {name(rival), time, formatBytes(score(rival).bytes)}};
+        }
+        return {ratio < 1.0 ? GOSSIP_TEXT("%1 would be %2, for %3 of the traffic.")
+                            : GOSSIP_TEXT("%1 would be %2, with %3 times the traffic."),
+                {name(rival), time, formatRatio(ratio)}};
+    }
+
+    const ComparisonResult& m_result;
+    const Advice& m_advice;
+    const std::vector<VariantEvidence>& m_evidence;
+};
+
+/// Returns the finalist that is the scenario as it is.
+std::size_t presentFinalistOf(const ComparisonResult& result)
+{
+    const std::size_t variant = defaultVariantOf(result.plan);
+    const TunedValues untuned = searchSpaceOf(result.plan, variant).start;
+    const auto found = std::ranges::find_if(result.finalists, [&](const VariantResult& finalist) {
+        return finalist.firstRun.variant == variant && finalist.firstRun.tuned == untuned;
+    });
+    return std::size_t(found - result.finalists.begin());
+}
+
+/// Returns the finalists that the advice chooses from. Those of a variant that does not compete are left out.
+std::vector<std::size_t> competingFinalists(const ComparisonResult& result, std::size_t present)
+{
+    std::vector<std::size_t> competing;
+    for (std::size_t i = 0; i < result.finalists.size(); ++i) {
+        const VariantResult& finalist = result.finalists[i];
+        const bool competes = std::ranges::count(result.ranking, finalist.firstRun.variant) > 0;
+        if (competes && (i == present || result.isRecommended(finalist))) {
+            competing.push_back(i);
+        }
+    }
+    return competing;
 }
 
 }  // namespace
 
-Recommendation recommendationOf(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence,
-                                const std::vector<VariantEvidence>& pointEvidence)
+void addAdvice(ComparisonResult& result, const std::vector<SettingRuns>& runs,
+               const std::vector<VariantEvidence>& evidence)
 {
-    const std::vector<std::size_t> tied = rivalsTiedWithLeader(result, evidence);
-    const std::size_t chosen = variantToUse(result, tied);
-    Recommendation recommendation{.variant = chosen, .headline = adviceToUse(result, result.variants[chosen])};
-    if (!tied.empty()) {
-        recommendation.explanation = tieExplanation(result, chosen, tied);
-        return recommendation;
+    const Scenario& scenario = result.plan.firstScenario;
+    Advice advice;
+    advice.present = presentFinalistOf(result);
+    const std::vector<std::size_t> competing = competingFinalists(result, advice.present);
+    std::vector<SettingRuns> competingRuns;
+    for (const std::size_t finalist : competing) {
+        competingRuns.push_back(runs[finalist]);
     }
-    for (const std::size_t variant : result.ranking) {
-        if (const auto sentence = higherRateExplanation(result, variant, evidence[variant], pointEvidence)) {
-            recommendation.explanation = *sentence;
-            break;
-        }
+    Standings standings = standingsOf(competingRuns, scenario);
+    const auto present = std::size_t(std::ranges::find(competing, advice.present) - competing.begin());
+    const bool keepsDefault =
+        result.ranking.size() > 1 && present < competing.size() && isChoiceImmaterial(standings, present, scenario);
+    if (keepsDefault) {
+        std::ranges::stable_partition(standings.order, [present](std::size_t index) { return index == present; });
     }
-    return recommendation;
+    for (const std::size_t index : standings.order) {
+        advice.finalists.push_back(competing[index]);
+        advice.scores.push_back(standings.scores[index]);
+    }
+    advice.level = standings.level;
+    const std::size_t advised = result.finalists[advice.finalists.front()].firstRun.variant;
+    result.hasWinner &= advised == result.leader;
+    result.leader = advised;
+    result.ranksByTime = standings.isByTarget;
+    result.advice = std::move(advice);
+
+    const AdviceWriter writer(result, evidence);
+    const std::vector<LocalizedText> sentences = keepsDefault ? writer.toKeepTheDefault() : writer.toUseTheBest();
+    result.verdict = sentences.front();
+    result.explanation.assign(sentences.begin() + 1, sentences.end());
+    if (!scenario.dataset.path.empty()) {
+        result.notes.push_back(
+            {GOSSIP_TEXT("This advice is for runs in the Lab. A study on several PCs keeps its fixed "
+                         "recipe, which protects your data."),
+             {}});
+    }
+}
+
+void addTooFewDefectsVerdict(ComparisonResult& result)
+{
+    result.verdict = {GOSSIP_TEXT("There are too few defects to choose; keep the default."), {}};
+    const LocalizedText reason{GOSSIP_TEXT("The test set has %1, so chance alone would decide between the protocols. "
+                                           "Ask again when it has %2 or more. Nothing was run."),
+                               {std::to_string(*result.plan.tooFewDefects), std::to_string(kMinTestedDefects)}};
+    result.explanation = {reason};
 }
 
 }  // namespace gossip::compare

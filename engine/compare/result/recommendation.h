@@ -4,22 +4,18 @@
 #include "engine/compare/result/comparison_result.h"
 #include "engine/compare/result/verdict.h"
 
-#include <cstddef>
 #include <vector>
 
-/// Answers a search with the variant to use. resources/docs/comparisons.md has the rules.
+/// Answers a search with the setting to use, why, and what the runner-up would trade. search/standings.h has the rule.
 namespace gossip::compare {
 
-struct Recommendation {
-    std::size_t variant = 0;
-    LocalizedText headline;
-    LocalizedText explanation = {};  ///< May be empty.
-};
-
+/// Sets the advice of \p result, and its leader, verdict and explanation.
 /// \param result  A complete search that has a leader.
-/// \param evidence  One entry per variant of \p result.
-/// \param pointEvidence  One entry per point of \p result.
-Recommendation recommendationOf(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence,
-                                const std::vector<VariantEvidence>& pointEvidence);
+/// \param runs, evidence  One entry per finalist of \p result.
+void addAdvice(ComparisonResult& result, const std::vector<SettingRuns>& runs,
+               const std::vector<VariantEvidence>& evidence);
+
+/// Sets the verdict of a search that has ComparisonPlan::tooFewDefects.
+void addTooFewDefectsVerdict(ComparisonResult& result);
 
 }  // namespace gossip::compare

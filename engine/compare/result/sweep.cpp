@@ -137,8 +137,9 @@ void compare::adviseOnBandwidth(ComparisonResult& result)
         return;
     }
     result.verdict = {GOSSIP_TEXT("Bandwidth that is enough: %1."), {joinedTexts(GOSSIP_TEXT("%1; %2"), needs)}};
-    result.explanation = {GOSSIP_TEXT("That is the lowest of those tried that costs at most %1 more time."),
-                          {formatCompactPercent(kAcceptedDelay)}};
+    const LocalizedText explanation{GOSSIP_TEXT("That is the lowest of those tried that costs at most %1 more time."),
+                                    {formatCompactPercent(kAcceptedDelay)}};
+    result.explanation = {explanation};
 }
 
 }  // namespace gossip

@@ -5,19 +5,22 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/scenario/key_labels.h"
 
 namespace gossip {
 
 namespace {
 
-/// Returns the point that \p item stands for in settingsOfPoint(), or null.
-const VariantResult* pointOfItem(const ComparisonResult& result, int item)
+constexpr const char* kCollectiveKey = "protocol.collective";
+
+/// Returns the finalist that \p item stands for in settingsOfFinalist(), or null.
+const VariantResult* finalistOfItem(const ComparisonResult& result, int item)
 {
-    if (item == -1 && result.recommended) {
-        return &result.variants[*result.recommended];
+    if (item == -1 && result.advice) {
+        return &result.finalists[result.advice->finalists.front()];
     }
-    if (item >= 0 && item < std::ssize(result.points)) {
-        return &result.points[std::size_t(item)];
+    if (item >= 0 && item < std::ssize(result.finalists)) {
+        return &result.finalists[std::size_t(item)];
     }
     return nullptr;
 }
@@ -32,8 +35,7 @@ void addAsOverrides(Json& values, const Trial& run)
     }
 }
 
-}  // namespace
-
+/// Returns the tuned exchange rate of \p run in short form, such as "p = 10 %".
 std::optional<LocalizedText> exchangeRateLabel(const Trial& run)
 {
     const ParameterInfo* parameter = exchangeRateParameter(run.protocol);
@@ -50,9 +52,12 @@ std::optional<LocalizedText> exchangeRateLabel(const Trial& run)
     return LocalizedText{parameter->key == "tau" ? "τ = %1" : "H = %1", {formatSignificant(rate, 7)}};
 }
 
-std::optional<LocalizedText> tunedValuesLabel(const Trial& run)
+}  // namespace
+
+std::optional<LocalizedText> tunedValuesLabel(const VariantResult& variant)
 {
     constexpr int kDigits = 4;
+    const Trial& run = variant.firstRun;
     std::vector<LocalizedText> parts;
     if (const std::optional<LocalizedText> rate = exchangeRateLabel(run)) {
         parts.push_back(*rate);
@@ -66,36 +71,46 @@ std::optional<LocalizedText> tunedValuesLabel(const Trial& run)
     if (run.tuned.runningAverage == true) {
         parts.push_back({GOSSIP_TEXT("running average"), {}});
     }
+    if (!variant.collective.empty()) {
+        parts.push_back(valueLabel(kCollectiveKey, variant.collective));
+    }
     if (parts.empty()) {
         return std::nullopt;
     }
     return joinedTexts(GOSSIP_TEXT("%1, %2"), parts);
 }
 
-Settings settingsOfPoint(const ComparisonResult& result, int item)
+Settings settingsOfFinalist(const ComparisonResult& result, int item)
 {
-    const VariantResult* point = pointOfItem(result, item);
-    if (point == nullptr) {
+    const VariantResult* finalist = finalistOfItem(result, item);
+    if (finalist == nullptr) {
         return {};
     }
-    Settings settings = compare::settingsOf(compare::trialValues(result.plan, point->firstRun));
-    settings.front() = "protocol.id=" + point->variant.protocol;  // Without its quotes, it is easier to type.
+    Settings settings = compare::settingsOf(compare::trialValues(result.plan, finalist->firstRun));
+    settings.front() = "protocol.id=" + finalist->variant.protocol;  // Without its quotes, it is easier to type.
+    if (!finalist->collective.empty()) {
+        settings.push_back(std::string(kCollectiveKey) + "=" + finalist->collective);
+    }
+    const double stepMs = trialScenario(result.plan, finalist->firstRun)->workers.stepMs;
+    if (std::ranges::count(result.plan.keys, "workers.step_ms") == 0) {
+        settings.push_back("workers.step_ms=" + compare::canonicalJson(stepMs));
+    }
     return settings;
 }
 
 Settings settingsForRace(const ComparisonResult& result, int item)
 {
-    const VariantResult* point = pointOfItem(result, item);
-    if (point == nullptr) {
+    const VariantResult* finalist = finalistOfItem(result, item);
+    if (finalist == nullptr) {
         return {};
     }
-    Json values = compare::trialValues(result.plan, compare::untunedTrial(result.plan, point->firstRun.variant));
+    Json values = compare::trialValues(result.plan, compare::untunedTrial(result.plan, finalist->firstRun.variant));
     for (const VariantResult& rival : result.variants) {
-        if (rival.variant.protocol != point->variant.protocol) {
+        if (rival.variant.protocol != finalist->variant.protocol) {
             addAsOverrides(values, rival.firstRun);
         }
     }
-    addAsOverrides(values, point->firstRun);
+    addAsOverrides(values, finalist->firstRun);
     return compare::settingsOf(values);
 }
 

@@ -6,8 +6,10 @@
 #include "engine/compare/result/pace.h"
 #include "engine/compare/trial_metrics.h"
 #include "engine/core/text/format.h"
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/fingerprint.h"
+#include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
 #include <cmath>
@@ -116,16 +118,6 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
     }
 }
 
-/// Returns when two \p evaluations in a row first had \p accuracy, as the target requires, or else the time of the last
-/// one. There must be at least one.
-double timeToAccuracy(const std::vector<CurvePoint>& evaluations, double accuracy)
-{
-    const auto first = std::ranges::adjacent_find(evaluations, [accuracy](const CurvePoint& a, const CurvePoint& b) {
-        return std::min(a.accuracy, b.accuracy) >= accuracy;
-    });
-    return first != evaluations.end() ? first->timeS : evaluations.back().timeS;
-}
-
 /// See VariantResult::timesToAccuracy. The accuracies are evenly spaced below \p target, and those that every run has
 /// from the start are left out. Some run must have reached the target.
 std::vector<TimeToAccuracy> meanTimesToAccuracy(const VariantResult& variant, double target)
@@ -142,7 +134,7 @@ std::vector<TimeToAccuracy> meanTimesToAccuracy(const VariantResult& variant, do
         const double accuracy = target * double(level) / kLevels;
         SeedValues timesS;
         for (std::size_t run = 0; run < runs.size(); ++run) {
-            timesS[run] = timeToAccuracy(runs[run], accuracy);
+            timesS[run] = arrivalAt(accuracy, runs[run]).timeS;
         }
         if (const std::optional<Estimate> timeS = meanOverSeeds(timesS); timeS && timeS->mean > 0.0) {
             times.push_back({*timeS, accuracy});
@@ -229,6 +221,18 @@ void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantR
     }
 }
 
+/// Sets the parts of \p result that only the advice of a search needs.
+void measureFinalist(const Scenario& own, const VariantRows& rows, VariantResult& result)
+{
+    const auto stepsPerWorker = [&own](const TrialResult& row) {
+        return row.stepsToTarget.value_or(NAN) / own.workers.count;
+    };
+    result.stepsToTarget = meanOverSeeds(valuesBySeed(rows, stepsPerWorker));
+    if (const std::optional<Collective> collective = simulatedCollective(own, rows.front()->modelParameters)) {
+        result.collective = collectiveKey().choices[std::size_t(*collective)];
+    }
+}
+
 }  // namespace
 
 VariantResult measureVariant(const ComparisonResult& comparison, const Trial& firstRun, const VariantRows& rows,
@@ -271,6 +275,9 @@ VariantResult measureVariant(const ComparisonResult& comparison, const Trial& fi
     result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
     measureTarget(plan, rows, result, evidence);
+    if (plan.searches && !rows.empty()) {
+        measureFinalist(*trialScenario(plan, firstRun), rows, result);
+    }
     addVariantWarnings(rows, result);
     const SeedValues scores = valuesBySeed(rows, &TrialResult::score);
     if (plan.searches && !comparison.isComplete) {

@@ -28,6 +28,30 @@ Difference leadOver(const ComparisonResult& result, const VariantEvidence& first
     return pairedDifference(other.distances, first.distances);
 }
 
+/// Returns the rivals that the leader has not been shown to beat, the best first.
+std::vector<std::size_t> rivalsTiedWithLeader(const ComparisonResult& result,
+                                              const std::vector<VariantEvidence>& evidence)
+{
+    std::vector<std::size_t> rivals(result.ranking.begin() + 1, result.ranking.end());
+    if (result.ranksByTime) {  // A variant that has lost the target cannot tie with one that has kept it.
+        std::erase_if(rivals, [&result](std::size_t rival) { return result.variants[rival].hasLostTarget; });
+    }
+    std::vector<Difference> leads;
+    for (const std::size_t rival : rivals) {
+        leads.push_back(leadOver(result, evidence[*result.leader], evidence[rival]));
+    }
+    // The leader was picked after the results were seen, so every pair of variants counts as a test.
+    const std::size_t pairs = result.ranking.size() * (result.ranking.size() - 1) / 2;
+    applyHolmCorrection(leads, pairs);
+    std::vector<std::size_t> tied;
+    for (std::size_t i = 0; i < rivals.size(); ++i) {
+        if (!leads[i].isSignificant || leads[i].mean <= 0.0) {
+            tied.push_back(rivals[i]);
+        }
+    }
+    return tied;
+}
+
 /// Compares the best variant with its rivals. Variants are given by their index in the result.
 class VerdictWriter {
 public:
@@ -56,11 +80,9 @@ public:
             return {{GOSSIP_TEXT("%1 reaches %2 in %3 and %4 does not, but a winner needs more seeds or longer runs."),
                      {name(m_leader), target(), value(m_leader), name(closest)}}};
         }
-        if (!unbeaten.empty()) {
-            return {tieWith(unbeaten)};
-        }
-        if (value(m_leader).str() == value(closest).str()) {  // The table would not show the lead.
-            return {tieWith({closest})};
+        const bool hidesLead = value(m_leader).str() == value(closest).str();  // The table would not show it.
+        if (!unbeaten.empty() || hidesLead) {
+            return {tieWith(closest)};
         }
         if (!variant(m_leader).warnings.empty()) {
             return {noWinner({GOSSIP_TEXT("There is no winner, because %1 has a warning"), {name(m_leader)}}, closest)};
@@ -120,20 +142,20 @@ private:
         return hasLeaderMissed || hasRivalEndedEarlier;
     }
 
-    /// Returns a sentence on the traffic of the leader and the rivals \p tied with it, if that differs clearly.
-    [[nodiscard]] std::optional<LocalizedText> trafficDifference(std::vector<std::size_t> tied) const
+    /// Returns a sentence on the traffic of the leader and \p rival, if that differs clearly.
+    [[nodiscard]] std::optional<LocalizedText> trafficDifference(std::size_t rival) const
     {
+        constexpr double kClearTrafficRatio = 1.5;
         const auto trafficOf = [this](std::size_t index) { return m_result.trafficOf(variant(index)); };
-        tied.insert(tied.begin(), m_leader);
         // The traffic to a target that some runs have missed is only a lower bound.
-        std::erase_if(tied, [&](std::size_t index) {
-            return !trafficOf(index) || (m_result.ranksByTime && variant(index).reached < variant(index).runs);
-        });
-        if (tied.size() < 2) {
+        const auto isKnown = [&](std::size_t index) {
+            return trafficOf(index) && (!m_result.ranksByTime || variant(index).reached == variant(index).runs);
+        };
+        if (!isKnown(m_leader) || !isKnown(rival)) {
             return std::nullopt;
         }
         const auto [lightest, heaviest] =
-            std::ranges::minmax(tied, {}, [&](std::size_t index) { return trafficOf(index)->mean; });
+            std::ranges::minmax({m_leader, rival}, {}, [&](std::size_t index) { return trafficOf(index)->mean; });
         const Estimate least = *trafficOf(lightest);
         const Estimate most = *trafficOf(heaviest);
         const bool couldBeChance = least.interval && most.interval && least.interval->high >= most.interval->low;
@@ -144,12 +166,11 @@ private:
                              {name(lightest), formatBytes(least.mean), name(heaviest), formatBytes(most.mean)}};
     }
 
-    /// \param tied  The rivals that tie with the leader, the best first.
-    [[nodiscard]] LocalizedText tieWith(const std::vector<std::size_t>& tied) const
+    [[nodiscard]] LocalizedText tieWith(std::size_t rival) const
     {
         const std::string seeds = std::to_string(m_result.plan.seeds.size());
-        const LocalizedText tie = noWinner({GOSSIP_TEXT("Too close to call in %1 runs"), {seeds}}, tied.front());
-        if (const std::optional<LocalizedText> traffic = trafficDifference(tied)) {
+        const LocalizedText tie = noWinner({GOSSIP_TEXT("Too close to call in %1 runs"), {seeds}}, rival);
+        if (const std::optional<LocalizedText> traffic = trafficDifference(rival)) {
             return twoSentences(tie, *traffic);
         }
         return tie;
@@ -240,29 +261,6 @@ bool shareTestSet(const ComparisonResult& result, const std::vector<VariantEvide
         const VariantEvidence& first = evidence[*result.leader];
         return evidence[index].testSet == first.testSet && evidence[index].testLabels == first.testLabels;
     });
-}
-
-std::vector<std::size_t> rivalsTiedWithLeader(const ComparisonResult& result,
-                                              const std::vector<VariantEvidence>& evidence)
-{
-    std::vector<std::size_t> rivals(result.ranking.begin() + 1, result.ranking.end());
-    if (result.ranksByTime) {  // A variant that has lost the target cannot tie with one that has kept it.
-        std::erase_if(rivals, [&result](std::size_t rival) { return result.variants[rival].hasLostTarget; });
-    }
-    std::vector<Difference> leads;
-    for (const std::size_t rival : rivals) {
-        leads.push_back(leadOver(result, evidence[*result.leader], evidence[rival]));
-    }
-    // The leader was picked after the results were seen, so every pair of variants counts as a test.
-    const std::size_t pairs = result.ranking.size() * (result.ranking.size() - 1) / 2;
-    applyHolmCorrection(leads, pairs);
-    std::vector<std::size_t> tied;
-    for (std::size_t i = 0; i < rivals.size(); ++i) {
-        if (!leads[i].isSignificant || leads[i].mean <= 0.0) {
-            tied.push_back(rivals[i]);
-        }
-    }
-    return tied;
 }
 
 Verdict verdictOf(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence)

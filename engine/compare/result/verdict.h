@@ -25,9 +25,6 @@ struct Verdict {
     bool hasWinner = false;
 };
 
-/// One variant sends clearly more than another from this ratio on.
-inline constexpr double kClearTrafficRatio = 1.5;
-
 /// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
 /// seeds.
 Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster);
@@ -38,10 +35,6 @@ LocalizedText qualityName(const ComparisonResult& result);
 /// Returns true if all competing variants were tested on the same data, and so can be compared.
 /// \param evidence  Here and below, it has one entry per variant of \p result.
 bool shareTestSet(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence);
-
-/// Returns the rivals that the leader has not been shown to beat, the best first. There must be a leader.
-std::vector<std::size_t> rivalsTiedWithLeader(const ComparisonResult& result,
-                                              const std::vector<VariantEvidence>& evidence);
 
 /// Returns the sentence that names the winner, or says why there is none.
 /// \param result  Complete apart from its verdict.

@@ -2,6 +2,7 @@
 #include "engine/compare/search/search_space.h"
 
 #include "engine/compare/plan/planning.h"
+#include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/keys/keys.h"
@@ -37,27 +38,15 @@ bool isSearchable(const ComparisonPlan& plan, const Variant& variant, const Scen
     return !setsItself(plan, variant, "protocol", parameter->key);
 }
 
-/// Returns the space of a protocol whose exchange \p rate has the value \p own in the scenario.
-SearchSpace ladderAround(const ParameterInfo& rate, double own)
+/// Returns the usual values of the exchange \p rate, with the scenario's \p own in place of the closest.
+std::vector<double> ratesIncluding(const ParameterInfo& rate, double own)
 {
-    SearchSpace space;
+    std::vector<double> rates = {1.0, 0.3, 0.1, 0.03, 0.01, 0.003, 0.001};
     if (rate.integer) {
-        space.ladder = {1.0, 3.0, 10.0, 30.0, 100.0, 300.0, 1000.0};
-        space.firstRung = 1;  // A period of one step is hardly ever the best.
-    } else {
-        space.ladder = {1.0, 0.3, 0.1, 0.03, 0.01, 0.003, 0.001};
+        rates = {1.0, 3.0, 10.0, 30.0, 100.0, 300.0, 1000.0};
     }
-    space.lastRung = space.firstRung + 3;
-    space.isFrequency = rate.key != "density";
-    const auto distanceFromOwn = [&](std::size_t rung) { return std::abs(std::log(own / *space.ladder[rung])); };
-    space.startRung = space.firstRung;
-    for (std::size_t rung = space.firstRung; rung <= space.lastRung; ++rung) {
-        if (distanceFromOwn(rung) < distanceFromOwn(space.startRung)) {
-            space.startRung = rung;
-        }
-    }
-    space.start.exchangeRate = space.ladder[space.startRung];
-    return space;
+    *std::ranges::min_element(rates, {}, [own](double usual) { return std::abs(std::log(own / usual)); }) = own;
+    return rates;
 }
 
 void addScaledCopies(std::vector<TunedValues>& settings, const TunedValues& center,
@@ -75,33 +64,40 @@ void addScaledCopies(std::vector<TunedValues>& settings, const TunedValues& cent
 
 SearchSpace searchSpaceOf(const ComparisonPlan& plan, std::size_t variant)
 {
-    // In a scenario, a coupling of 0 stands for the protocol's default, which cannot be halved or doubled.
-    constexpr double kStartCoupling = 0.25;
     const Variant& searched = plan.variants[variant];
     const Scenario own = *trialScenario(plan, untunedTrial(plan, variant));  // Planning has validated it.
     SearchSpace space;
     const ParameterInfo* rate = exchangeRateParameter(searched.protocol);
     if (isSearchable(plan, searched, own, rate)) {
-        space = ladderAround(*rate, own.protocol.parameters.at(rate->key));
+        space.start.exchangeRate = own.protocol.parameters.at(rate->key);
+        space.rates = ratesIncluding(*rate, *space.start.exchangeRate);
     }
     const ParameterInfo* coupling = couplingParameter(searched.protocol);
     if (isSearchable(plan, searched, own, coupling)) {
-        const double given = own.protocol.parameters.at(coupling->key);
-        space.start.coupling = given > 0.0 ? given : kStartCoupling;
+        Scenario running = own;
+        adaptToProtocol(running);  // In a scenario, a coupling of 0 stands for the protocol's default.
+        space.start.coupling = running.protocol.parameters.at(coupling->key);
     }
     if (own.workload == Workload::training) {
         space.start.learningRate = own.training.learningRate;
-        if (plan.searchesRunningAverage && !setsItself(plan, searched, "training", "running_average")) {
+        if (!setsItself(plan, searched, "training", "running_average")) {
             space.start.runningAverage = own.training.runningAverage;
         }
     }
     return space;
 }
 
-std::vector<TunedValues> neighborsOf(const TunedValues& center, bool isFarOff)
+std::vector<TunedValues> neighborsOf(const SearchSpace& space, const TunedValues& center, bool isFarOff)
 {
-    // Powers of two scale exactly, so a step there and back arrives at the very same number.
     std::vector<TunedValues> neighbors;
+    for (std::size_t i = 1; i < space.rates.size(); ++i) {
+        if (center.exchangeRate == space.rates[i]) {
+            neighbors.emplace_back(center).exchangeRate = space.rates[i - 1];
+        } else if (center.exchangeRate == space.rates[i - 1]) {
+            neighbors.emplace_back(center).exchangeRate = space.rates[i];
+        }
+    }
+    // Powers of two scale exactly, so a step there and back arrives at the very same number.
     addScaledCopies(neighbors, center, &TunedValues::learningRate, {2.0, 0.5});
     addScaledCopies(neighbors, center, &TunedValues::coupling, {2.0, 0.5});
     if (center.runningAverage) {
@@ -111,6 +107,24 @@ std::vector<TunedValues> neighborsOf(const TunedValues& center, bool isFarOff)
         addScaledCopies(neighbors, center, &TunedValues::learningRate, {1.0 / 64, 1.0 / 8, 8.0, 64.0});
     }
     return neighbors;
+}
+
+std::size_t defaultVariantOf(const ComparisonPlan& plan)
+{
+    const auto own = std::ranges::find(plan.variants, plan.scenario.scenario().protocol.id, &Variant::protocol);
+    return own == plan.variants.end() ? 0 : std::size_t(own - plan.variants.begin());
+}
+
+std::optional<SearchLimits> searchLimitsOf(const ComparisonPlan& plan, const Trial& run, const Scenario& own)
+{
+    if (!plan.searches) {
+        return std::nullopt;
+    }
+    SearchLimits limits{.cutoffS = run.cutoffS, .runsOn = !run.isTuning};
+    if (endsRunsEarly(plan) && own.workload == Workload::training && own.stop.steps == 0 && own.stop.epochs == 0.0) {
+        limits.maxSteps = kSearchStepsPerWorker * std::uint64_t(own.workers.count);
+    }
+    return limits;
 }
 
 std::vector<std::uint64_t> tuningSeeds(const ComparisonPlan& plan, std::size_t count)

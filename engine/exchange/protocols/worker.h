@@ -141,6 +141,8 @@ public:
     /// steps that the sender has taken since it sent the model.
     /// \param share  Weight that the model has in the result.
     virtual void recordMix(int from, std::uint64_t senderStep, double share) = 0;
+    /// Records a completed exchange that has no single sender and no staleness: a round's mean, or a server's reply.
+    virtual void recordSharedMix() = 0;
 
     // --- Waiting ---
 

@@ -105,7 +105,7 @@ void DistributedRun::record()
 
 void DistributedRun::stopAtTarget()
 {
-    if (m_engine->hasReachedTarget()) {
+    if (m_engine->earlyEnd()) {
         m_session->issueCommand(FlowCommand::reached);
     }
 }

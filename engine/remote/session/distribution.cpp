@@ -185,19 +185,13 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
 
 Scenario withForecastCollective(Scenario scenario, const DatasetPtr& dataset)
 {
-    std::map<std::string, double>& parameters = scenario.protocol.parameters;
-    const auto collective = parameters.find(collectiveKey().key);
     const std::optional<double> bytes = modelBytes(scenario, dataset, 0, 0);
-    if (collective == parameters.end() || !bytes || scenario.network.latencyMs == 0.0) {
+    if (!bytes || scenario.network.latencyMs == 0.0) {
         return scenario;
     }
-    const ParameterInfo* rate = exchangeRateParameter(scenario.protocol.id);
-    const bool hasPeriod = rate != nullptr && rate->integer;
-    const double stepsPerAverage = hasPeriod ? parameters.at(rate->key) : 1.0;
-    Scenario running = scenario;
-    adaptToProtocol(running);
-    const RunConstants run = runConstantsOf(running, std::size_t(*bytes) / sizeof(float));
-    collective->second = double(chosenCollective(Collective(collective->second), run, stepsPerAverage));
+    if (const auto collective = simulatedCollective(scenario, std::size_t(*bytes) / sizeof(float))) {
+        scenario.protocol.parameters[collectiveKey().key] = double(*collective);
+    }
     return scenario;
 }
 

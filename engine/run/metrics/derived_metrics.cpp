@@ -91,6 +91,26 @@ double accuracyLimitByGroups(const Scenario& scenario, const Dataset* dataset)
     return best;
 }
 
+/// Returns false if, at \p record, no worker can reach another or all have a gossip probability of 0.
+bool canExchange(const Record& record)
+{
+    const int islands = std::max(1, int(record.groups.size()));
+    const auto maySend = [](const WorkerRow& worker) { return worker.alive && worker.probability != 0.0; };
+    return islands < record.metrics.workersAlive && std::ranges::any_of(record.workers, maySend);
+}
+
+/// Returns the highest packet loss that the network of \p scenario has at any time.
+double highestPacketLoss(const Scenario& scenario)
+{
+    double highest = scenario.network.packetLoss;
+    for (const Fault& fault : scenario.faults) {
+        if (fault.packetLoss < 1.0) {  // A link that loses everything is simply down.
+            highest = std::max(highest, fault.packetLoss.value_or(0.0));
+        }
+    }
+    return highest;
+}
+
 }  // namespace
 
 bool communicates(const ProtocolSpec& protocol)
@@ -143,6 +163,12 @@ std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summar
             {GOSSIP_TEXT("Full links allowed only %1 of %2 attempts to send (%3)."),
              {formatCount(allowed), formatCount(attempts), formatPercent(double(allowed) / double(attempts))}});
     }
+    constexpr double kMaxModeledPacketLoss = 0.2;
+    if (const double loss = highestPacketLoss(scenario); loss > kMaxModeledPacketLoss && loss < 1.0) {
+        notes.push_back({GOSSIP_TEXT("The forecast does not hold for a packet loss of %1: above %2, real TCP delivers "
+                                     "much less."),
+                         {formatCompactPercent(loss), formatCompactPercent(kMaxModeledPacketLoss)}});
+    }
     const double endS = summary.final.metrics.timeS;
     const auto isLate = [endS](const auto& scheduled) { return scheduled.atS > endS; };
     const auto missed =
@@ -161,6 +187,8 @@ TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
 
 void TargetAccuracyMonitor::add(const Record& record)
 {
+    const auto hasMixed = [](const WorkerRow& worker) { return worker.staleness.has_value(); };
+    m_exchanges += std::uint64_t(std::ranges::count_if(record.workers, hasMixed));
     std::optional<double> accuracy = record.metrics.validationScore;
     if (!accuracy) {
         accuracy = scoreOf(record.metrics, m_metric);
@@ -168,14 +196,26 @@ void TargetAccuracyMonitor::add(const Record& record)
     if (!accuracy) {
         return;
     }
-    if (m_latest) {
-        // This evaluation confirms the previous one up to the lower of their two scores.
-        const double confirmed = std::min(m_latest->accuracy, *accuracy);
-        if (m_confirmed.empty() || confirmed > m_confirmed.back().accuracy) {
-            m_confirmed.push_back({confirmed, m_latest->row});
+    // One exchange per live worker completes a round, even if some were further in it than others.
+    const bool awaitsExchange = m_exchanges > 0 && canExchange(record);
+    const std::uint64_t neededExchanges = awaitsExchange ? std::uint64_t(record.metrics.workersAlive) : 0;
+    std::vector<Candidate> waiting;
+    const auto keepWaiting = [&waiting](const Candidate& candidate) {
+        if (waiting.empty() || candidate.reached.accuracy > waiting.back().reached.accuracy) {
+            waiting.push_back(candidate);
+        }
+    };
+    for (Candidate& candidate : m_candidates) {
+        Reached& reached = candidate.reached;
+        reached.accuracy = std::min(reached.accuracy, *accuracy);
+        if (m_exchanges - candidate.exchangesBefore < neededExchanges) {
+            keepWaiting(candidate);
+        } else if (m_confirmed.empty() || reached.accuracy > m_confirmed.back().accuracy) {
+            m_confirmed.push_back(reached);
         }
     }
-    m_latest = {*accuracy, record.metrics};
+    keepWaiting({.reached = {*accuracy, record.metrics}, .exchangesBefore = m_exchanges});
+    m_candidates = std::move(waiting);
 }
 
 std::optional<MetricsRow> TargetAccuracyMonitor::reached() const

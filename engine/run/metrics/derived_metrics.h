@@ -48,8 +48,10 @@ double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Re
 /// Returns true if \p fault changes the network or the gossip probability until the next such change replaces it.
 bool isSetting(const Fault& fault);
 
-/// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
-/// does. It uses the mean of the local models on the validation set or, if the records have none, on the test set.
+/// Determines when the target accuracy was reached: at the first evaluation from which it holds until the workers have
+/// completed another exchange, and at least until the next evaluation. Otherwise one lucky model could pass twice while
+/// a slow round is under way. No exchange is awaited before the first, or while none can come.
+/// It uses the mean of the local models on the validation set or, if the records have none, on the test set.
 class TargetAccuracyMonitor {
 public:
     /// Creates a monitor without a target, for which reached() is always nullopt.
@@ -57,10 +59,10 @@ public:
     /// Uses the scenario's target accuracy and `evaluation.metric`. Workloads without an accuracy have no target.
     explicit TargetAccuracyMonitor(const Scenario& scenario);
 
-    /// Adds a record. Records must be added in chronological order; those without an evaluation are ignored.
+    /// Adds a record. All records must be added, in chronological order.
     void add(const Record& record);
     [[nodiscard]] double target() const { return m_target; }
-    /// Returns the row that reached the target, once the next evaluation has confirmed it.
+    /// Returns the row that reached the target, once a later evaluation has confirmed it.
     [[nodiscard]] std::optional<MetricsRow> reached() const;
 
 protected:
@@ -68,12 +70,18 @@ protected:
         double accuracy = 0.0;
         MetricsRow row;
     };
+    /// An evaluation that awaits its confirmation. Its accuracy is the lowest since then.
+    struct Candidate {
+        Reached reached;
+        std::uint64_t exchangesBefore = 0;  ///< The value of m_exchanges at that evaluation.
+    };
     double m_target = 0.0;
     Metric m_metric = Metric::accuracy;
     /// The confirmed rows, each with a higher accuracy than all before it. They answer reached() for any target, which
     /// matters because a resumed run may have a different one.
     std::vector<Reached> m_confirmed;
-    std::optional<Reached> m_latest;
+    std::vector<Candidate> m_candidates;  ///< By rising time and accuracy.
+    std::uint64_t m_exchanges = 0;        ///< Counts each worker once per record in which it has mixed something in.
 };
 
 }  // namespace gossip

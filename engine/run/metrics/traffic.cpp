@@ -51,6 +51,21 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
     return (double(bytesSent) / double(messagesSent) - kHeaderBytes) / compressedShare(scenario);
 }
 
+std::optional<Collective> simulatedCollective(const Scenario& scenario, std::size_t parameterCount)
+{
+    const std::map<std::string, double>& parameters = scenario.protocol.parameters;
+    const auto wanted = parameters.find(collectiveKey().key);
+    if (wanted == parameters.end()) {
+        return std::nullopt;
+    }
+    const ParameterInfo* rate = exchangeRateParameter(scenario.protocol.id);
+    const bool hasPeriod = rate != nullptr && rate->integer;
+    const double stepsPerAverage = hasPeriod ? parameters.at(rate->key) : 1.0;
+    Scenario running = scenario;
+    adaptToProtocol(running);
+    return chosenCollective(Collective(wanted->second), runConstantsOf(running, parameterCount), stepsPerAverage);
+}
+
 double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps)
 {
     const double wholeBytes = compressedShare(scenario) * chargedModelBytes(scenario.network, modelBytes);

@@ -19,6 +19,11 @@ namespace gossip {
 std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
                                  std::uint64_t messagesSent);
 
+enum class Collective : std::uint8_t;
+
+/// Returns the algorithm by which a simulation of \p scenario averages, or nullopt if its protocol has none.
+std::optional<Collective> simulatedCollective(const Scenario& scenario, std::size_t parameterCount);
+
 /// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
 /// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
 /// \param scenario  The run to compare with. The chunks have the precision of its messages, so that a ratio of traffic

@@ -191,6 +191,12 @@ void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
     }
 }
 
+void ReplicaContext::recordSharedMix()
+{
+    m_replica.mutex.assertHeld();
+    m_replica.statistics.stalenessShare += 1.0;
+}
+
 void ReplicaContext::setGradientPoint(std::span<const float> point, std::span<const float> shift, float factor)
 {
     m_replica.mutex.assertHeld();

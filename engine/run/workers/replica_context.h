@@ -35,6 +35,7 @@ public:
     void send(const OutgoingMessage& outgoing) override;
     void applyCorruption(std::span<float> values) override;
     void recordMix(int from, std::uint64_t senderStep, double share) override;
+    void recordSharedMix() override;
     void wait(std::optional<std::uint32_t> timeoutToken) override;
     void resume() override;
     void startTimer(double delayS, std::uint32_t token) override;

@@ -147,7 +147,7 @@ void addStopKeys(const Rows& rows)
                GOSSIP_TEXT("steps"));
     rows.number("stop.target_accuracy", GOSSIP_MEMBER(stop.targetAccuracy), 0, 1)
         .texts(GOSSIP_TEXT("Stop at accuracy"),
-               GOSSIP_TEXT("Stops the run when two consecutive evaluations reach this accuracy. 0 turns this off."))
+               GOSSIP_TEXT("Stops the run once this accuracy has held through an exchange. 0 turns this off."))
         .percent()
         .onlyIf(trainsModel());
 }
@@ -169,8 +169,8 @@ void addEvaluationKeys(const Rows& rows)
         .onlyIf(trainsModel());
     rows.number("evaluation.goal", GOSSIP_MEMBER(evaluation.goal), 0, 1)
         .texts(GOSSIP_TEXT("Target accuracy"),
-               GOSSIP_TEXT("The accuracy that time to target is measured against. It counts as reached once two "
-                           "consecutive evaluations meet it, and does not stop the run."))
+               GOSSIP_TEXT("The accuracy that time to target is measured against. It counts as reached once it has "
+                           "held through an exchange, and does not stop the run."))
         .percent()
         .onlyIf(trainsModel());
     rows.choice("evaluation.metric", GOSSIP_MEMBER(evaluation.metric))

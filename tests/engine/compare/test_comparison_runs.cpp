@@ -338,7 +338,7 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     data->validation = data->test;
     const QTemporaryDir dir;
     const ScenarioDocument scenario =
-        documentFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=3", "faults=[]"});
+        documentFrom(kSmall, {"training.learning_rate=0.002", "stop.seconds=20", "faults=[]"});
     RunningOptions options{.protocols = {"gosgd", "pooled"},
                            .seeds = {1, 2},
                            .folder = dir.filePath("whole").toStdString(),
@@ -354,7 +354,7 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
         const Trial& run = read->plan.runs[row.run];
         QCOMPARE(row.validationScore.has_value(), run.isTuning);  // The data bring their validation set unasked.
         if (run.cutoffS && row.stoppedBy == StoppedBy::seconds) {
-            QVERIFY(std::abs(row.timeS - *run.cutoffS) < 0.05);
+            QVERIFY(row.timeS >= *run.cutoffS && row.timeS <= 1.1 * *run.cutoffS + 0.1);
             ++cutOff;
         }
     }

@@ -91,6 +91,10 @@ private Q_SLOTS:
     void matchedTrafficAccountsForWaiting();
     void aSmallChangeOfTheBudgetKeepsTheWinner();
     void aSearchTimesItsResultsOnTheTestData();
+    void aSearchCapsItsStepsAndRunsItsFinalistsOn();
+    void theAdviceHoldsOnNewSeeds_data();
+    void theAdviceHoldsOnNewSeeds();
+    void theTargetWaitsForTheNextRound();
     void seedsCanBeAdded();
 };
 
@@ -225,13 +229,75 @@ void TestFairComparison::aSearchTimesItsResultsOnTheTestData()
     for (const TrialResult& row : outcome.rows) {
         QCOMPARE(row.validationScore.has_value(), outcome.plan.runs[row.run].isTuning);
     }
-    // A plain comparison with the recommended settings and without a validation set gives the same time.
-    Settings plain = settingsOfPoint(result, -1);
+    // A plain comparison with the recommended settings and without a validation set trains the same models.
+    // It tests them at other times, so its time is only about the same.
+    Settings plain = settingsOfFinalist(result, -1);
     plain.emplace_back("dataset.split.validation_share=0");
     const ComparisonResult repeated =
         compared({.scenario = *documentFrom(kDigitRun, settings).with(plain), .seeds = {1, 2}});
     QCOMPARE(result.variants[0].reached, 2);
-    QCOMPARE(result.variants[0].timeToTargetS->mean, repeated.variants[0].timeToTargetS->mean);
+    QVERIFY(std::abs(result.variants[0].timeToTargetS->mean - repeated.variants[0].timeToTargetS->mean) <= 0.1);
+}
+
+void TestFairComparison::aSearchCapsItsStepsAndRunsItsFinalistsOn()
+{
+    const QTemporaryDir dir;
+    const Settings settings{"stop.steps=0", "stop.seconds=10000", "evaluation.goal=0.7"};
+    const ComparisonOutcome outcome = *run({.scenario = documentFrom(kDigitRun, settings),
+                                            .protocols = {"isolated", "allreduce"},
+                                            .seeds = {1},
+                                            .tunes = true},
+                                           dir);
+    QVERIFY(outcome.isComplete);
+    for (const TrialResult& row : outcome.rows) {
+        if (row.protocol == "isolated" && row.outcome == RunState::finished) {  // Each knows three of ten digits.
+            QVERIFY(row.stoppedBy == StoppedBy::steps && row.steps >= 4000 && row.steps <= 4400);
+        } else if (!outcome.plan.runs[row.run].isTuning) {
+            QVERIFY(row.timeS >= 2.0 * row.timeToTargetS.value());
+        }
+    }
+}
+
+void TestFairComparison::theAdviceHoldsOnNewSeeds_data()
+{
+    QTest::addColumn<Settings>("settings");
+    QTest::newRow("few digits each, far apart")
+        << Settings{"evaluation.goal=0.8", "network.latency_ms=120", "network.packet_loss=0.005"};
+    QTest::newRow("unequal digits, narrow links")
+        << Settings{"evaluation.goal=0.85", R"(dataset.partition={"kind": "dirichlet", "alpha": 0.3})",
+                    "network.latency_ms=10", "network.bandwidth_mbps=0.2"};
+    QTest::newRow("a straggler") << Settings{"evaluation.goal=0.8", "dataset.partition.labels_per_worker=5",
+                                             "network.latency_ms=30", "workers.speed=[0.1, 1, 1, 1]"};
+}
+
+void TestFairComparison::theAdviceHoldsOnNewSeeds()
+{
+    QFETCH(const Settings, settings);
+    const ScenarioDocument scenario = *documentFrom(kDigitRun, {"stop.steps=2400"}).with(settings);
+    const ComparisonResult search =
+        compared({.scenario = scenario, .protocols = {"gosgd", "local-sgd", "allreduce"}, .tunes = true});
+    QVERIFY(search.ranksByTime);
+    Settings advised = settingsOfFinalist(search, -1);
+    advised.insert(advised.end(),
+                   {"stop.steps=0", "stop.seconds=" + std::to_string(2.0 * search.advice->scores.front().timeS)});
+    const QTemporaryDir dir;
+    const ComparisonOutcome runOn =
+        *run({.scenario = *scenario.with(advised), .seeds = {101, 102, 103, 104, 105, 106, 107, 108, 109, 110}}, dir);
+    const double target = scenario.scenario().evaluation.goal;
+    QVERIFY(std::ranges::count_if(runOn.rows, [&](const TrialResult& row) { return row.score >= target - 0.05; }) >= 9);
+}
+
+void TestFairComparison::theTargetWaitsForTheNextRound()
+{
+    // A round takes 1.5 s, and is tested fifteen times.
+    const QTemporaryDir dir;
+    const Settings settings{"protocol.id=local-sgd", "protocol.tau=50",          "network.latency_ms=1000",
+                            "stop.steps=0",          "stop.seconds=20",          "evaluation.every_s=0.1",
+                            "evaluation.goal=0.7",   "stop.target_accuracy=0.7", "recording.every_s=0.1"};
+    const ComparisonOutcome outcome = *run({.scenario = documentFrom(kDigitRun, settings), .seeds = {1, 2, 3}}, dir);
+    for (const TrialResult& row : outcome.rows) {
+        QVERIFY(row.timeS > row.timeToTargetS.value() + 1.3);
+    }
 }
 
 void TestFairComparison::seedsCanBeAdded()

@@ -7,8 +7,6 @@
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
 
-#include <nlohmann/json.hpp>
-
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -16,7 +14,8 @@
 #include <filesystem>
 #include <fstream>
 #include <functional>
-#include <set>
+#include <map>
+#include <span>
 
 namespace test_search {
 
@@ -26,21 +25,23 @@ using namespace gossip::test;
 class TestSearch : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void eachPointGetsItsOwnBestValues();
-    void theLeastTrafficAtAboutTheBestTimeIsRecommended();
+    void tuningFindsTheBestValues();
+    void trafficBreaksOnlyTies();
     void eachProtocolGetsTheRunningAverageIfItHelps();
-    void aSearchOfVersion3KeepsItsRuns();
-    void theRangeWidensAtBothEnds();
     void tuningNeverSeesTheSeedsOfTheResults();
-    void hopelessRunsAreCutOffAndHopelessPointsLeftOut();
-    void lowerRatesEndWithTheFirstThatIsTooLow();
-    void aRateThatFullLinksSkipIsLeftOut();
+    void hopelessRunsAreCutOff();
     void aLostTargetDoesNotCount();
-    void ifNothingReachesTheTargetQualityDecides();
+    void aFinalistThatFallsBackIsReplaced();
+    void qualityIsNeverTradedForTraffic();
+    void withoutATargetTheFastestOfTheBestIsAdvised();
     void averagingHasNoLearningRate();
-    void aTieGoesToLessTraffic();
+    void theAdviceSaysWhyAndWhatTheRunnerUpTrades();
+    void aRunThatEndsBeforeTheLeadersTimeIsUndecided();
+    void ifItDoesNotMatterNothingIsTuned();
+    void withTooFewDefectsNothingIsRun();
+    void theAdviceNamesTheCollectiveAndTheStepTime();
     void rivalsInTheLabKeepTheirOwnValues();
-    void pointsAppearAsTheyFinish();
+    void dotsAppearWithTheFirstRun();
     void oneVariedNumberIsTheHorizontalAxis();
     void aRaceHasABand();
 };
@@ -49,15 +50,17 @@ namespace {
 
 constexpr double kLimitS = 100.0;
 constexpr const char* kInvented = R"({"clock": "simulated", "dataset": {"id": "digits"}, "model": {"id": "softmax"},
-    "training": {"learning_rate": 0.1}, "protocol": {"id": "gosgd", "probability": 0.2}, "workers": {"step_ms": 20},
+    "training": {"learning_rate": 0.1}, "protocol": {"id": "gosgd", "probability": 0.2}, "workers": {"count": 8, "step_ms": 20},
     "stop": {"seconds": 100, "epochs": 0}, "evaluation": {"goal": 0.9}})";
 
 /// What an invented run would do if it were not cut off.
 struct Fate {
     double timeS = HUGE_VAL;  ///< To the target.
     double quality = 0.9;     ///< The validation score, or the averaging error.
-    double blockedShare = 0.0;
     bool losesTarget = false;
+    double waitedShare = 0.0;
+    double steps = 800.0;  ///< Of all eight workers.
+    double stepsUsedUpS = HUGE_VAL;
 };
 using World = std::function<Fate(const Trial&)>;
 
@@ -82,14 +85,17 @@ TrialResult rowOf(const ComparisonPlan& plan, std::size_t index, const Fate& fat
     row.run = index;
     row.protocol = run.protocol;
     row.seed = run.seed;
-    row.timeS = std::min(fate.timeS, run.cutoffS.value_or(kLimitS));
+    row.timeS = std::min({fate.timeS, fate.stepsUsedUpS, run.cutoffS.value_or(kLimitS)});
+    row.stoppedBy = row.timeS == fate.stepsUsedUpS ? StoppedBy::steps : StoppedBy::seconds;
+    row.modelParameters = 650;
     row.messages = 1;
     row.bytesSent = 1e6 * frequencyOf(run) * row.timeS;
-    row.blockedShare = fate.blockedShare;
+    row.waitedShare = fate.waitedShare;
     row.hasLostTarget = fate.losesTarget;
     if (fate.timeS <= row.timeS) {
         row.timeToTargetS = fate.timeS;
         row.bytesToTarget = row.bytesSent;
+        row.stepsToTarget = fate.steps;
     }
     if (plan.firstScenario.workload == Workload::training) {
         row.score = fate.quality;
@@ -159,18 +165,45 @@ World worldOf(const std::map<double, double>& timesS)
     };
 }
 
-std::set<double> ratesOfPoints(const ComparisonResult& result)
+TunedValues advisedValues(const ComparisonResult& result)
 {
-    std::set<double> rates;
-    for (const VariantResult& point : result.points) {
-        rates.insert(*point.firstRun.tuned.exchangeRate);
-    }
-    return rates;
+    return result.finalists.at(result.advice.value().finalists.front()).firstRun.tuned;
 }
 
-double recommendedRate(const ComparisonResult& result)
+QString headlineOf(const ComparisonResult& result)
 {
-    return *result.variants.at(result.recommended.value()).firstRun.tuned.exchangeRate;
+    QStringList sentences;
+    for (const LocalizedText& sentence : result.headline()) {
+        sentences << QString::fromStdString(sentence.str());
+    }
+    return sentences.join(u' ');
+}
+
+/// Returns the table's cells from the column of the quality on, and the name before them.
+QString rowText(const ComparisonResult& result, std::size_t row)
+{
+    const std::vector<LocalizedText> cells = report::variantTable(result).rows.at(row).cells;
+    QStringList texts = {QString::fromStdString(cells.front().str())};
+    for (const LocalizedText& cell : std::span(cells).subspan(2)) {
+        texts << QString::fromStdString(cell.str());
+    }
+    return texts.join(" | ");
+}
+
+/// Returns the result of a search in which each protocol has its fate with the scenario's own values, and every other
+/// setting fails.
+ComparisonResult searchAmong(const std::map<std::string, Fate>& fates, const Settings& settings = {})
+{
+    std::vector<std::string> protocols;
+    for (const auto& [protocol, fate] : fates) {
+        protocols.push_back(protocol);
+    }
+    std::map<std::string, TunedValues> untuned;
+    const World world = [&](const Trial& run) {
+        const bool isUntuned = untuned.try_emplace(run.protocol, run.tuned).first->second == run.tuned;
+        return isUntuned ? fates.at(run.protocol) : Fate{.quality = 0.1};
+    };
+    return InventedComparison(searchOf(protocols, settings), world).result();
 }
 
 report::LineFigure chartOf(const ComparisonResult& result)
@@ -180,41 +213,33 @@ report::LineFigure chartOf(const ComparisonResult& result)
 
 }  // namespace
 
-void TestSearch::eachPointGetsItsOwnBestValues()
+void TestSearch::tuningFindsTheBestValues()
 {
-    // The longer the period, the lower the best learning rate and the stronger the best coupling.
-    const std::map<double, std::pair<double, double>> best{
-        {1, {6.4, 0.0625}}, {3, {3.2, 0.125}}, {10, {1.6, 0.25}}, {30, {0.4, 0.5}}, {100, {0.2, 1.0}}};
-    const World world = [&best](const Trial& run) {
-        const auto [rate, coupling] = best.at(*run.tuned.exchangeRate);
-        const double bestS = 10.0 + *run.tuned.exchangeRate / 20.0;
-        const double timeS = bestS * penalty(run.tuned.learningRate, rate) * penalty(run.tuned.coupling, coupling);
-        return Fate{.timeS = timeS, .quality = 1.0 - timeS / 1000.0};  // The quality guides runs that are cut off.
+    const World world = [](const Trial& run) {
+        const TunedValues& tuned = run.tuned;
+        const double factor =
+            penalty(tuned.exchangeRate, 30.0) * penalty(tuned.learningRate, 0.4) * penalty(tuned.coupling, 0.5);
+        return Fate{.timeS = 10.0 * factor};
     };
-    const ComparisonResult result = InventedComparison(searchOf({"easgd"}), world).result();
-    QCOMPARE(result.points.size(), best.size());
-    for (const VariantResult& point : result.points) {
-        const TunedValues& tuned = point.firstRun.tuned;
-        QCOMPARE(std::pair(*tuned.learningRate, *tuned.coupling), best.at(*tuned.exchangeRate));
-    }
-    QCOMPARE(settingsOfPoint(result, -1), (Settings{"protocol.id=easgd", "protocol.tau=10", "protocol.alpha=0.25",
-                                                    "training.learning_rate=1.6", "training.running_average=false"}));
+    const ComparisonResult result =
+        InventedComparison(searchOf({"easgd"}, {"protocol_overrides.easgd.alpha=0.125"}), world).result();
+    QCOMPARE(settingsOfFinalist(result, -1),
+             (Settings{"protocol.id=easgd", "protocol.tau=30", "protocol.alpha=0.5", "training.learning_rate=0.4",
+                       "training.running_average=false", "workers.step_ms=20"}));
 }
 
-void TestSearch::theLeastTrafficAtAboutTheBestTimeIsRecommended()
+void TestSearch::trafficBreaksOnlyTies()
 {
     const ComparisonResult result =
-        InventedComparison(searchOf({"gosgd"}), worldOf({{1, 10.9}, {0.3, 10}, {0.1, 10.9}, {0.03, 11.1}})).result();
-    QCOMPARE(result.verdict.str(), std::string("Use GoSGD: it reaches 90 % in 10.9 s, and sends 1.1 MB."));
-    QCOMPARE(result.explanation.str(), std::string("With GoSGD, p = 10 % is enough. At p = 100 % it sends 10 times as "
-                                                   "much, and is not clearly faster."));
+        InventedComparison(searchOf({"gosgd"}), worldOf({{1, 10.9}, {0.2, 10}, {0.1, 10.9}, {0.03, 11.1}})).result();
+    QCOMPARE(headlineOf(result), "Use GoSGD: it reaches 90 % in 10.9 s, and sends 1.1 MB.");
     QCOMPARE(report::variantTable(result).rows.at(0).cells.at(1).str(), std::string("p = 10 %, learning rate 0.4"));
+    QCOMPARE(rowText(result, 0), "GoSGD | 90.0 % | 10.9 s | 1.1 MB | 0 %");
+    QCOMPARE(rowText(result, 1), "GoSGD as it is | 90.0 % | 16.7 s | 3.3 MB | 0 %");
     const report::LineFigure chart = chartOf(result);
-    QCOMPARE(chart.markers.size(), std::size_t(4));
+    QCOMPARE(chart.markers.size(), std::size_t(2));
     for (const report::Marker& marker : chart.markers) {
-        const bool isTenPercent = settingsOfPoint(result, marker.item).at(1) == "protocol.probability=0.1";
-        QCOMPARE(marker.isRinged, isTenPercent);
-        QCOMPARE(marker.label.str() == "p = 10 %", isTenPercent);
+        QCOMPARE(marker.isRinged, settingsOfFinalist(result, marker.item).at(1) == "protocol.probability=0.1");
     }
 }
 
@@ -234,26 +259,6 @@ void TestSearch::eachProtocolGetsTheRunningAverageIfItHelps()
     }
 }
 
-void TestSearch::aSearchOfVersion3KeepsItsRuns()
-{
-    const std::string stored = storedPlanJson(*planComparison(searchOf({"gosgd"})), "/nowhere");
-    QVERIFY(planOf(stored).runs.front().tuned.runningAverage.has_value());
-    nlohmann::json older = nlohmann::json::parse(stored);
-    QCOMPARE(older.erase("tune_running_average"), std::size_t(1));
-    QVERIFY(!planOf(older.dump()).runs.front().tuned.runningAverage);
-}
-
-void TestSearch::theRangeWidensAtBothEnds()
-{
-    const World rarely = worldOf({{1, 10}, {0.3, 10}, {0.1, 10}, {0.03, 10}, {0.01, 10}, {0.003, 20}, {0.001, 20}});
-    const ComparisonResult sparse = InventedComparison(searchOf({"gosgd"}), rarely).result();
-    QCOMPARE(recommendedRate(sparse), 0.01);
-    QCOMPARE(*ratesOfPoints(sparse).begin(), 0.003);
-
-    const World often = worldOf({{1, 5}, {3, 8}, {10, 10}, {30, 12}, {100, 14}});
-    QCOMPARE(recommendedRate(InventedComparison(searchOf({"local-sgd"}), often).result()), 1.0);
-}
-
 void TestSearch::tuningNeverSeesTheSeedsOfTheResults()
 {
     ComparisonRequest request = searchOf({"gosgd"});
@@ -264,54 +269,23 @@ void TestSearch::tuningNeverSeesTheSeedsOfTheResults()
     request.seeds = {1, planComparison(request)->runs.front().seed};
     const InventedComparison search(request, [&](const Trial& run) {
         const bool isResultSeed = std::ranges::count(request.seeds, run.seed) > 0;
-        return Fate{.timeS = 10.0 * penalty(run.tuned.exchangeRate, isResultSeed ? 0.03 : 0.3)};
+        return Fate{.timeS = 10.0 * penalty(run.tuned.exchangeRate, isResultSeed ? 0.03 : 1.0)};
     });
-    QCOMPARE(recommendedRate(search.result()), 0.3);
+    QCOMPARE(search.result().finalists.front().firstRun.tuned.exchangeRate, std::optional(1.0));
     for (const Trial& run : search.outcome.plan.runs) {
         QCOMPARE(std::ranges::count(request.seeds, run.seed) == 0, run.isTuning);
     }
-    QCOMPARE(search.result().variants[0].timeToTargetS->mean, 10.0 * penalty(0.3, 0.03));
+    QCOMPARE(search.result().finalists.front().timeToTargetS->mean, 10.0 * penalty(1.0, 0.03));
 }
 
-void TestSearch::hopelessRunsAreCutOffAndHopelessPointsLeftOut()
+void TestSearch::hopelessRunsAreCutOff()
 {
-    const InventedComparison search(searchOf({"gosgd"}), worldOf({{1, 5}, {0.3, 5}, {0.1, 10}, {0.03, 80}}));
-    QCOMPARE(ratesOfPoints(search.result()), (std::set{0.1, 0.3, 1.0}));
+    const InventedComparison search(searchOf({"gosgd"}), worldOf({{1, 5}, {0.2, 5}, {0.1, 80}}));
     for (const TrialResult& row : search.outcome.rows) {
         const Trial& run = search.outcome.plan.runs[row.run];
-        QVERIFY(row.timeS < 15.1);
+        QVERIFY(row.timeS < 11.0);
         QVERIFY(run.isTuning || !run.cutoffS);
     }
-}
-
-void TestSearch::lowerRatesEndWithTheFirstThatIsTooLow()
-{
-    // These times are too close to the limit for a cutoff.
-    const InventedComparison search(searchOf({"gosgd"}), worldOf({{1, 40}, {0.3, 50}}));
-    QCOMPARE(ratesOfPoints(search.result()), (std::set{0.3, 1.0}));
-    for (const Trial& run : search.outcome.plan.runs) {
-        QVERIFY(run.tuned.exchangeRate >= 0.1);
-    }
-
-    // On a slow link, it is the higher rates that miss the target.
-    QCOMPARE(recommendedRate(InventedComparison(searchOf({"local-sgd"}), worldOf({{100, 40}})).result()), 100.0);
-}
-
-void TestSearch::aRateThatFullLinksSkipIsLeftOut()
-{
-    // The link carries the pushes of this probability, and more are always a little faster.
-    const auto searchOnLink = [](double carried) {
-        return InventedComparison(searchOf({"gosgd"}),
-                                  [carried](const Trial& run) {
-                                      const double p = *run.tuned.exchangeRate;
-                                      return Fate{.timeS = 10.0 - 2.0 * std::log10(p),
-                                                  .blockedShare = std::max(0.0, 1.0 - carried / p)};
-                                  })
-            .result();
-    };
-    QCOMPARE(*ratesOfPoints(searchOnLink(0.04)).rbegin(), 0.03);
-    QCOMPARE(*ratesOfPoints(searchOnLink(0.002)).rbegin(), 0.003);
-    QCOMPARE(ratesOfPoints(searchOnLink(1e-5)), std::set{0.001});
 }
 
 void TestSearch::aLostTargetDoesNotCount()
@@ -325,62 +299,134 @@ void TestSearch::aLostTargetDoesNotCount()
     QCOMPARE(planComparison(searchOf({"allreduce"}))->firstScenario.stop.targetAccuracy, 0.9);
 }
 
-void TestSearch::ifNothingReachesTheTargetQualityDecides()
+void TestSearch::aFinalistThatFallsBackIsReplaced()
 {
-    const std::map<double, double> scores{{1, 0.805}, {0.3, 0.8}, {0.1, 0.78}, {0.03, 0.7}};
-    const ComparisonResult result = InventedComparison(searchOf({"allreduce", "gosgd"}), [&](const Trial& run) {
-                                        const double best =
-                                            run.tuned.exchangeRate ? scores.at(*run.tuned.exchangeRate) : 0.5;
-                                        return Fate{.quality = best / penalty(run.tuned.learningRate, 0.05)};
-                                    }).result();
-    QCOMPARE(result.verdict.str(),
-             std::string("Nothing reaches 90 %. Use GoSGD: its accuracy is 80.0 %, and it sends 30.0 MB."));
-    QCOMPARE(report::variantTable(result).rows.at(0).cells.at(0).str(), std::string("GoSGD"));
-    QVERIFY(chartOf(result).y.isPercent);
+    // Tuning runs end at the target, so only one of the result runs shows what the highest learning rate does later.
+    const World world = [](const Trial& run) {
+        const bool fallsBack = !run.isTuning && run.seed == 2 && run.tuned.learningRate > 0.5;
+        return Fate{.timeS = 10.0 * penalty(run.tuned.learningRate, 0.8), .losesTarget = fallsBack};
+    };
+    const ComparisonRequest request = searchOf({"allreduce"}, {"protocol.id=allreduce"});
+    const ComparisonResult result = InventedComparison(request, world).result();
+    QCOMPARE(result.finalists.front().firstRun.tuned.learningRate, std::optional(0.8));
+    QCOMPARE(advisedValues(result).learningRate, std::optional(0.4));
+}
+
+void TestSearch::qualityIsNeverTradedForTraffic()
+{
+    const std::map<std::string, Fate> fates{{"allreduce", {.quality = 0.88}}, {"gosgd", {.quality = 0.86}}};
+    QCOMPARE(headlineOf(searchAmong(fates, {"evaluation.goal=0"})),
+             "Use All-reduce SGD: its accuracy is 88.0 %, for 99.0 s and 100.0 MB of traffic. The next best, GoSGD, "
+             "ends at 86.0 %.");
+    const ComparisonResult missed = searchAmong(fates);
+    QVERIFY(headlineOf(missed).startsWith("Nothing keeps 90 % in every run. Use All-reduce SGD"));
+    QCOMPARE(rowText(missed, 1), "GoSGD as it is | 86.0 % | not in 100 s | 20.0 MB | 0 %");
+    QVERIFY(chartOf(missed).y.isPercent);
+}
+
+void TestSearch::withoutATargetTheFastestOfTheBestIsAdvised()
+{
+    const ComparisonResult result = searchAmong({{"allreduce", {.quality = 0.885}},
+                                                 {"gosgd", {.quality = 0.5, .stepsUsedUpS = 60.0}},
+                                                 {"local-sgd", {.quality = 0.88, .stepsUsedUpS = 40.0}}},
+                                                {"evaluation.goal=0"});
+    QCOMPARE(result.variants.at(*result.leader).variant.protocol, std::string("local-sgd"));
+    QCOMPARE(report::variantTable(result).header().at(3).str(), std::string("Time to 87.5 %"));
 }
 
 void TestSearch::averagingHasNoLearningRate()
 {
     ComparisonRequest request = searchOf({"gosgd"});
-    request.scenario = documentFrom(R"({"workload": "averaging", "clock": "simulated", "stop": {"steps": 800}})");
+    request.scenario = documentFrom(R"({"workload": "averaging", "clock": "simulated", "stop": {"steps": 800},
+        "protocol": {"probability": 0.1}})");
     const std::map<double, double> errors{{1, 0.003}, {0.3, 0.0032}, {0.1, 0.5}, {0.03, 3.5}};
     const ComparisonResult result = InventedComparison(request, [&](const Trial& run) {
                                         return Fate{.quality = errors.at(*run.tuned.exchangeRate)};
                                     }).result();
-    QCOMPARE(settingsOfPoint(result, -1), (Settings{"protocol.id=gosgd", "protocol.probability=0.3"}));
+    QVERIFY(advisedValues(result) == TunedValues{.exchangeRate = 0.3});
 }
 
-void TestSearch::aTieGoesToLessTraffic()
+void TestSearch::theAdviceSaysWhyAndWhatTheRunnerUpTrades()
 {
-    // All-reduce takes 10 s, and GoSGD this much longer on average, with a wide scatter.
-    const auto searchWithDelay = [](double delayS, double scatterS) {
-        return InventedComparison(searchOf({"allreduce", "gosgd"}),
-                                  [=](const Trial& run) {
-                                      if (run.protocol == "allreduce") {
-                                          return Fate{.timeS = 10.0};
-                                      }
-                                      const double luckS = run.isTuning ? 0.0 : scatterS * (double(run.seed) - 2.0);
-                                      return Fate{.timeS =
-                                                      (10.0 + delayS + luckS) * penalty(run.tuned.exchangeRate, 0.1)};
-                                  })
-            .result();
+    const auto adviceOn = [](const Fate& allReduce, const Fate& gossip) {
+        return headlineOf(searchAmong(
+            {{"allreduce", allReduce}, {"gosgd", gossip}},
+            {"network.bandwidth_mbps=1", "protocol_overrides.gosgd.probability=0.2", "protocol.id=allreduce"}));
     };
-    const ComparisonResult tie = searchWithDelay(1.0, 4.0);
-    QVERIFY(tie.verdict.str().starts_with("Use GoSGD: it reaches 90 % in 11"));
-    QCOMPARE(tie.explanation.str(),
-             std::string(
-                 "If traffic does not matter, use All-reduce SGD: it sends 10.0 MB, and has a lead that may be luck."));
-    const report::Table table = report::variantTable(tie);
-    QVERIFY(table.rows.at(0).isBold && !table.rows.at(1).isBold);
-    QCOMPARE(std::ranges::count(table.header(), "Accuracy", &LocalizedText::str), 0);
-    QVERIFY(!tie.hasWinner);
+    QCOMPARE(
+        adviceOn({.timeS = 20.0, .waitedShare = 0.82}, {.timeS = 10.0}),
+        "Use GoSGD: it reaches 90 % in 10.0 s, and sends 2.0 MB. All-reduce SGD spends 82 % of the time waiting for "
+        "the others. All-reduce SGD would be 10 s slower, with 10 times the traffic.");
+    QCOMPARE(adviceOn({.timeS = 10.0, .waitedShare = 0.82, .steps = 128}, {.timeS = 12.5}),
+             "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. It waits 82 % of the time, but needs "
+             "only 16 steps, against 100. GoSGD would be 2.5 s slower, for 1/4 of the traffic.");
+    QCOMPARE(adviceOn({.timeS = 10.0}, {.timeS = 10.5}),
+             "Use GoSGD: it reaches 90 % in 10.5 s, and sends 2.1 MB. It is about as fast as any, and sends the least "
+             "of those. All-reduce SGD would be 0.5 s faster, with 4.8 times the traffic.");
+    QCOMPARE(adviceOn({.timeS = 50.0}, {.quality = 0.7}),
+             "Use All-reduce SGD: it reaches 90 % in 50.0 s, and sends 50.0 MB. The next best, GoSGD, keeps 90 % in 0 "
+             "of 3 runs, and ends at 70.0 %.");
+}
 
-    const ComparisonResult farBehind = searchWithDelay(4.0, 8.0);
-    QVERIFY(farBehind.verdict.str().starts_with("Use All-reduce SGD"));
-    QCOMPARE(farBehind.explanation.str(), std::string("Its lead over GoSGD is too close to call in 3 runs."));
+void TestSearch::aRunThatEndsBeforeTheLeadersTimeIsUndecided()
+{
+    const auto gossipEndingAt = [](double endS) {
+        return searchAmong({{"allreduce", {.timeS = 10.0}}, {"gosgd", {.quality = 0.6, .stepsUsedUpS = endS}}});
+    };
+    const ComparisonResult early = gossipEndingAt(4.0);
+    QCOMPARE(headlineOf(early), "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. GoSGD is undecided: "
+                                "it had used up its steps after 4.00 s.");
+    QCOMPARE(rowText(early, 1), "GoSGD as it is | 60.0 % | undecided at 4.00 s | 800.0 kB | 0 %");
+    QVERIFY(!headlineOf(gossipEndingAt(11.0)).contains("undecided"));
+}
 
-    const ComparisonResult clear = searchWithDelay(1.0, 0.01);
-    QVERIFY(clear.hasWinner && clear.verdict.str().starts_with("Use All-reduce SGD"));
+void TestSearch::ifItDoesNotMatterNothingIsTuned()
+{
+    const World world = [](const Trial& run) {
+        return Fate{.timeS = (run.protocol == "gosgd" ? 0.6 : 0.3) * penalty(run.tuned.learningRate, 0.1)};
+    };
+    const InventedComparison search(searchOf({"allreduce", "gosgd"}), world);
+    QCOMPARE(headlineOf(search.result()),
+             "It does not matter; keep GoSGD as it is. All protocols reach 90 % in 0.30 to 0.60 s.");
+    QCOMPARE(advisedValues(search.result()).exchangeRate, std::optional(0.2));
+    QCOMPARE(search.outcome.rows.size(), std::size_t(2 * (3 + 3)));
+
+    // It matters as soon as one of them falls short, or if a slow link notices the traffic.
+    QVERIFY(headlineOf(searchAmong({{"allreduce", {}}, {"gosgd", {.timeS = 0.5}}})).startsWith("Use GoSGD"));
+    const std::map<std::string, Fate> equal{{"gosgd", {.timeS = 50.0}}, {"local-sgd", {.timeS = 50.0}}};
+    QVERIFY(headlineOf(searchAmong(equal)).startsWith("It does not matter"));
+    QVERIFY(headlineOf(searchAmong(equal, {"network.bandwidth_mbps=1"})).startsWith("Use Local SGD"));
+}
+
+void TestSearch::withTooFewDefectsNothingIsRun()
+{
+    const auto planWith = [](std::size_t defects) {
+        auto data = std::make_shared<Dataset>();
+        data->classNames = {"good", "scratch"};
+        data->test.labels.assign(20, 0);
+        data->test.labels.resize(20 + defects, 1);
+        ComparisonRequest request = searchOf({"gosgd", "allreduce"}, {"dataset.id=folder", "dataset.path=/parts"});
+        return *planComparison(request, [data](const Scenario&) { return Result<DatasetPtr>(data); });
+    };
+    QVERIFY(!planWith(30).runs.empty());
+    const QTemporaryDir dir;
+    const std::string folder = dir.path().toStdString();
+    QVERIFY((*Comparison::start(planWith(10), {}, {.folder = folder}))->wait().isComplete);
+    const ComparisonResult result = comparisonResult(*readComparisonFolder(folder), folder);
+    QVERIFY(result.plan.runs.empty());
+    QVERIFY(
+        headlineOf(result).startsWith("There are too few defects to choose; keep the default. The test set has 10,"));
+}
+
+void TestSearch::theAdviceNamesTheCollectiveAndTheStepTime()
+{
+    const auto settingsOn = [](const Settings& network) {
+        return settingsOfFinalist(searchAmong({{"local-sgd", {.timeS = 10.0}}}, network), -1);
+    };
+    const Settings farApart = settingsOn({"network.latency_ms=120", "workers.step_ms=0.8"});
+    QCOMPARE(std::ranges::count(farApart, "protocol.collective=direct"), 1);
+    QCOMPARE(farApart.back(), std::string("workers.step_ms=0.8"));
+    QCOMPARE(std::ranges::count(settingsOn({"network.bandwidth_mbps=1"}), "protocol.collective=sharded"), 1);
 }
 
 void TestSearch::rivalsInTheLabKeepTheirOwnValues()
@@ -389,13 +435,13 @@ void TestSearch::rivalsInTheLabKeepTheirOwnValues()
         if (run.protocol == "allreduce") {
             return Fate{.timeS = 20.0 * penalty(run.tuned.learningRate, 0.8)};
         }
-        return Fate{.timeS = 5.0 * penalty(run.tuned.learningRate, 0.2) * penalty(run.tuned.exchangeRate, 0.3)};
+        return Fate{.timeS = 5.0 * penalty(run.tuned.learningRate, 0.2) * penalty(run.tuned.exchangeRate, 1.0)};
     };
     ComparisonRequest request = searchOf({"allreduce", "gosgd"}, {"protocol_overrides.easgd.learning_rate=0.03",
                                                                   "protocol_overrides.allreduce.learning_rate=0.4"});
     const ScenarioDocument lab =
         *request.scenario.with(settingsForRace(InventedComparison(request, world).result(), -1));
-    QCOMPARE(lab.scenario().protocol.parameters.at("probability"), 0.3);
+    QCOMPARE(lab.scenario().protocol.parameters.at("probability"), 1.0);
     QCOMPARE(lab.scenario().training.learningRate, 0.2);
     QCOMPARE(lab.with({"protocol.id=allreduce"})->scenario().training.learningRate, 0.8);
     QCOMPARE(lab.with({"protocol.id=easgd"})->scenario().training.learningRate, 0.03);
@@ -406,26 +452,22 @@ void TestSearch::rivalsInTheLabKeepTheirOwnValues()
     QVERIFY(planComparison(request)->notes.empty());
 }
 
-void TestSearch::pointsAppearAsTheyFinish()
+void TestSearch::dotsAppearWithTheFirstRun()
 {
-    const World world = worldOf({{1, 10}, {0.3, 10}, {0.1, 10}, {0.03, 20}});
-    InventedComparison search(searchOf({"gosgd"}), world);
-    const std::vector<TrialResult> rows = search.outcome.rows;
-    ComparisonPlan& plan = search.outcome.plan = *planComparison(searchOf({"gosgd"}));
-    const double firstEstimate = double(plan.totalRuns) / double(rows.size());
+    InventedComparison search(searchOf({"gosgd"}), worldOf({{1, 12}, {0.2, 9}, {0.1, 12}}));
+    const std::size_t allRuns = search.outcome.rows.size();
+    search.outcome.plan = *planComparison(searchOf({"gosgd"}));
+    const double firstEstimate = double(search.outcome.plan.totalRuns) / double(allRuns);
     QVERIFY(firstEstimate > 0.75 && firstEstimate < 1.25);
 
     search.outcome.isComplete = false;
-    do {
-        search.outcome.rows.assign(rows.begin(), rows.begin() + std::ssize(plan.runs));
-        QVERIFY(compare::addSearchRound(plan, search.outcome.rows));
-    } while (search.result().pointsOf(0).empty());
+    search.outcome.rows.resize(1);
     const ComparisonResult early = search.result();
     QVERIFY(early.verdict.str().starts_with("Nothing is decided yet"));
-    QVERIFY(settingsOfPoint(early, -1).empty());
+    QVERIFY(settingsOfFinalist(early, -1).empty());
     const auto chart = std::get<report::FigureRow>(report::comparisonOverview(early).at(1)).figures.at(0);
     QCOMPARE(std::get<report::LineFigure>(chart).markers.size(), std::size_t(1));
-    QCOMPARE(std::get<report::LineFigure>(chart).markers[0].point.y, 10.0);
+    QCOMPARE(std::get<report::LineFigure>(chart).markers[0].point.y, 15.0);
 }
 
 void TestSearch::oneVariedNumberIsTheHorizontalAxis()

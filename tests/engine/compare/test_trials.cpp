@@ -59,6 +59,7 @@ private Q_SLOTS:
     void runsOnChangedDataAreRefused();
     void dataThatChangedBetweenTuningRoundsAreRefused();
     void aComparisonOfVersion3IsReadButNotContinued();
+    void aSearchOfVersion31IsReadButNotContinued();
     void aFailureToResumeKeepsTheCheckpoint();
     void anInvalidRunIsReportedAndTheOthersContinue();
 
@@ -291,13 +292,36 @@ void TestTrials::aComparisonOfVersion3IsReadButNotContinued()
     QVERIFY(resumed.error().str().find("version 3.0") != std::string::npos);
 }
 
+void TestTrials::aSearchOfVersion31IsReadButNotContinued()
+{
+    const std::string folder = at("3.1");
+    const ComparisonPlan plan = planOf(smallComparison(R"("protocols": ["easgd"], "set": ["protocol.alpha=0.5"])"));
+    const ComparisonOutcome made = run(plan, {}, "3.1");
+    std::filesystem::rename(folder + "/runs/easgd-1", folder + "/runs/easgd-1-lr0.05-x10-c0.5");
+    std::ofstream(folder + "/experiment.json") << smallComparison(
+        R"("experiment": "comparison", "network_model": "tcp", "tune": true, "protocols": ["easgd"])",
+        plan.scenario.with({"dataset.split.validation_share=0.2"})->json());
+    std::ofstream(folder + "/runs.csv") << "run,seed,chosen,training.learning_rate,exchange_rate,coupling\n"
+                                           "easgd-1-lr0.05-x10-c0.5,1,1,0.05,10,0.5\n";
+
+    const Result<ComparisonOutcome> old = readComparisonFolder(folder);
+    QVERIFY2(old, old ? "" : old.error().str().c_str());
+    QVERIFY(old->isComplete);
+    QCOMPARE(old->rows.at(0).timeToTargetS, made.rows.at(0).timeToTargetS);
+    const auto resumed = Comparison::start(old->plan, load, {.folder = folder, .resume = true});
+    QVERIFY(!resumed && resumed.error().str().find("version 3.1") != std::string::npos);
+}
+
 void TestTrials::aFailureToResumeKeepsTheCheckpoint()
 {
     const ComparisonPlan endless = planOf(smallComparison(R"("vary": {"stop.steps": [1000000000]})"));
     const compare::TrialDirectory directory(at("kept"), endless, 0);
     const auto start = [&] { return directory.start(endless.firstScenario, gossip::test::stripes(), 1); };
-    compare::runToEnd(
-        std::move(*start()), [](Run&, const RunUpdate&) {}, {}, 1.0);
+    compare::runToEnd(std::move(*start()), [](Run& running, const RunUpdate& update) {
+        if (update.status.timeS > 0.0) {
+            running.requestStop();
+        }
+    });
     // No file can be written where a folder has its name.
     const std::string folder = trialFolder(at("kept"), endless.runs[0]);
     std::filesystem::remove(folder + "/scenario.json");

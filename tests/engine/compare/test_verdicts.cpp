@@ -104,6 +104,16 @@ void TestVerdicts::aTieNamesAClearDifferenceInTraffic()
                   .seeds = {1, 2, 3}});
     QVERIFY(says(result.verdict, "^Too close to call.* Gossip probability 10 % needs less traffic: .*, against .* for "
                                  "Gossip probability 100 %.$"));
+
+    // The sentence on the traffic is about the two variants that were just named, and no third.
+    const ComparisonResult four = compared({.scenario = documentFrom(kDigits, {"evaluation.goal=0", "stop.seconds=2"}),
+                                            .vary = {{"protocol.probability", {"0.02", "0.08", "0.2", "1"}}},
+                                            .seeds = {1, 2, 3}});
+    const auto isNamed = [&four](const VariantResult& variant) {
+        return four.verdict.str().find(variant.series.str()) != std::string::npos;
+    };
+    QVERIFY(says(four.verdict, "needs less traffic"));
+    QCOMPARE(std::ranges::count_if(four.variants, isNamed), 2);
 }
 
 void TestVerdicts::aVariantOutsideTheBudgetStillHasAResult()

@@ -96,6 +96,16 @@ private Q_SLOTS:
         QCOMPARE(readDemoRaces(m_scenario)->withLoss.gossip.protocol, example.protocol.id);
     }
 
+    /// Whether the average helps a rival depends on the split, which the user can change with one click.
+    void anExampleGivesTheRunningAverageToItsRivalsToo()
+    {
+        for (const char* name : {"lab-factories", "three-factories", "lab-unreliable-network", "lab-slow-pc"}) {
+            for (const std::string rival : {"allreduce", "local-sgd", "diloco", "easgd", "downpour"}) {
+                QVERIFY(bundled(name).with({"protocol.id=" + rival})->scenario().training.runningAverage);
+            }
+        }
+    }
+
     void theLimitOnSpeedFollowsTheRaces()
     {
         DemoRaces races = *readDemoRaces(m_scenario);

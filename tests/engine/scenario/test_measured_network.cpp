@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/measured_network.h"
+#include "engine/scenario/ping_output.h"
 
 #include <QTest>
 
@@ -43,6 +44,86 @@ private Q_SLOTS:
         QCOMPARE(scenario.workers.stepMs, 500.0);
         QCOMPARE(scenario.stop.seconds, 200.0);
         QCOMPARE(scenario.evaluation.everyS, 5.0);
+    }
+
+    void faultsKeepTheirPlaceInTheRunAndFastStepsDoNotCutItShort()
+    {
+        const ScenarioDocument slowed =
+            *ScenarioDocument().with({"workers.step_ms=100", "stop.seconds=40",
+                                      R"(faults=[{"at_s": 20, "kind": "crash", "workers": [0], "for_s": 4}])"});
+        const auto withStep = [](const ScenarioDocument& document, double stepMs) {
+            const MeasuredNetwork network{.workers = document.scenario().workers.count, .stepMs = stepMs};
+            return *document.with(settingsFor(network, document.scenario(), 25.0));
+        };
+        const ScenarioDocument fast = withStep(slowed, 0.8);
+        QCOMPARE(fast.scenario().stop.seconds, 10.0);
+        QCOMPARE(fast.scenario().faults.at(0).atS, 5.0);
+        QCOMPARE(fast.scenario().faults.at(0).forS, std::optional(1.0));
+        QVERIFY(withStep(fast, 100.0).scenario().faults == slowed.scenario().faults);
+        QCOMPARE(withStep(fast, 100.0).scenario().stop.seconds, 40.0);
+    }
+
+    void pingIsReadByItsNumbers_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<double>("roundTripMs");
+        QTest::addColumn<int>("sent");
+        QTest::addColumn<int>("lost");
+        QTest::newRow("Windows")
+            << "Reply from 10.0.0.4: bytes=32 time=24ms TTL=57\r\nRequest timed out.\r\n\r\nPing statistics for "
+               "10.0.0.4:\r\n"
+               "    Packets: Sent = 157, Received = 156, Lost = 1 (0% loss),\r\nApproximate round trip times in "
+               "milli-seconds:\r\n    Minimum = 21ms, Maximum = 35ms, Average = 24ms\r\n\r\nC:\\Users\\line3>"
+            << 24.0 << 157 << 1;
+        QTest::newRow("Windows in Japanese")
+            << "fe80::1%12 の ping 統計:\n    パケット数: 送信 = 200、受信 = 197、損失 = 3 (1% の損失)、\n"
+               "ラウンド トリップの概算時間 (ミリ秒):\n    最小 = 0ms、最大 = 12ms、平均 = 3ms"
+            << 3.0 << 200 << 3;
+        QTest::newRow("Windows in Russian") << "Пакетов: отправлено = 4, получено = 3, потеряно = 1\n    (25% потерь)\n"
+                                               "Минимальное = 41 мсек, Максимальное = 45 мсек, Среднее = 43 мсек"
+                                            << 43.0 << 4 << 1;
+        QTest::newRow("Windows in Turkish") << "Paket: Giden = 10, Gelen = 9, Kaybolan = 1 (%10 kayıp),\n"
+                                               "En Az = 7ms, En Çok = 9ms, Ortalama = 8ms"
+                                            << 8.0 << 10 << 1;
+        QTest::newRow("Linux")
+            << "64 bytes from 10.0.0.4: icmp_seq=300 ttl=57 time=61.0 ms\n--- pc8 ping statistics ---\n"
+               "300 packets transmitted, 294 received, +2 errors, 2% packet loss, time 299410ms\n"
+               "rtt min/avg/max/mdev = 60.112/61.204/70.001/0.902 ms, pipe 3"
+            << 61.204 << 300 << 6;
+        QTest::newRow("Linux in German, with a host that adds up")
+            << "--- pc8 Ping-Statistiken ---\n4 Pakete übertragen, 4 empfangen, 0% Paketverlust, Zeit 3004ms\n"
+               "RTT min/avg/max/mdev = 0,312/0,401/0,520/0,080 ms"
+            << 0.401 << 4 << 0;
+        QTest::newRow("macOS") << "157 packets transmitted, 156 packets received, 0.6% packet loss\n"
+                                  "round-trip min/avg/max/stddev = 4.301/4.960/5.402/nan ms"
+                               << 4.96 << 157 << 1;
+        QTest::newRow("only the times") << "round-trip min/avg/max/stddev = 4.301/4.960/5.402/0.410 ms" << 4.96 << 0
+                                        << 0;
+    }
+
+    void pingIsReadByItsNumbers()
+    {
+        QFETCH(QString, text);
+        for (const QString& pasted : {text, text.simplified(), text + "\n" + text}) {
+            const Result<PingSummary> ping = readPingOutput(pasted.toStdString());
+            QVERIFY(ping);
+            QTEST(ping->roundTripMs, "roundTripMs");
+            QTEST(ping->counts.value_or(PingSummary::Counts()).sent, "sent");
+            QTEST(ping->counts.value_or(PingSummary::Counts()).lost, "lost");
+        }
+    }
+
+    void otherTextsAreRefused()
+    {
+        for (const char* text : {"", "%", "1/", "[  5]   0.00-10.00  sec   112 MBytes  94.1 Mbits/sec",
+                                 "Reply from 10.0.0.4: bytes=32 time=120ms TTL=57",
+                                 "2027/01/04 Sent = 4, Received = 4, Lost = 0 (0% loss)", "01/04/2027 12:00",
+                                 "64 bytes: time=21 ms\n64 bytes: time=35 ms\n64 bytes: time=24 ms"}) {
+            const Result<PingSummary> ping = readPingOutput(text);
+            QVERIFY2(!ping && ping.error().str().starts_with("This is not the end"), text);
+        }
+        const Result<PingSummary> silent = readPingOutput("20 packets transmitted, 0 received, 100% packet loss");
+        QVERIFY(silent.error().str().starts_with("None of the 20 pings was answered"));
     }
 
     void impossibleValuesAreRefused()

@@ -132,6 +132,20 @@ private Q_SLOTS:
         }
     }
 
+    void theSelectedRunsLatestModelsAreTheOnesThatAreNamed()
+    {
+        m_rig->load({"training.running_average=true"});
+        m_rig->runToTheEnd();
+        QCOMPARE(m_rig->lab().settings().setField("protocol.probability", "0.01"), QString());
+        const LabRunPtr selected = m_rig->runToTheEnd();
+        user::click(*m_rig->page, "Latest models");
+        const std::vector<report::Point> named = curveOf(accuracy(), "latest models");
+        QCOMPARE(named.size(), selected->curves().latestScore.size());
+        for (std::size_t i = 0; i < named.size(); ++i) {
+            QVERIFY(std::abs(named[i].y - selected->curves().latestScore.at(i).y()) < 1e-3);
+        }
+    }
+
     void theWheelZoomsDraggingPansAndOneClickResets()
     {
         m_rig->runToTheEnd();

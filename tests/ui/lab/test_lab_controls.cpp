@@ -7,8 +7,11 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/settings/network_dialog.h"
 
+#include <QClipboard>
 #include <QDialog>
+#include <QGuiApplication>
 #include <QLineEdit>
 #include <QSettings>
 #include <QSlider>
@@ -21,6 +24,8 @@ using namespace gossip;
 using namespace gossip::ui;
 
 namespace {
+
+constexpr int kMeasuringMs = 60'000;
 
 /// A protocol whose τ can lose its effect, which that of no built-in protocol does.
 struct Timed : Protocol {
@@ -118,8 +123,66 @@ private Q_SLOTS:
 
         user::control<QLineEdit>(dialog, "Ping loss").setText("19 %");
         user::click(dialog, "Apply");
-        QCOMPARE(user::control<QSlider>(page, "Latency").accessibleDescription(), "30 ms");
+        QTRY_COMPARE_WITH_TIMEOUT(user::control<QSlider>(page, "Latency").accessibleDescription(), "30 ms",
+                                  kMeasuringMs);
         QCOMPARE(user::control<QSlider>(page, "Packet loss").accessibleDescription(), "10 %");
+    }
+
+    void myNetworkReadsPingAndUnits()
+    {
+        LabSession lab(m_loader);
+        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "clock=simulated"}));
+        NetworkDialog dialog(lab, nullptr);
+        dialog.show();
+        auto& roundTrip = user::control<QLineEdit>(dialog, "Round trip");
+        auto& loss = user::control<QLineEdit>(dialog, "Ping loss");
+        const QString replies = QString("Reply from 10.0.0.4: bytes=32 time=24ms TTL=57\n").repeated(1000);
+        roundTrip.insert(replies + "Packets: Sent = 157, Received = 156, Lost = 1 (0% loss),\n"
+                                   "Minimum = 21ms, Maximum = 35ms, Average = 24ms\n");
+        QCOMPARE(roundTrip.text(), "24");
+        QCOMPARE(loss.text(), "0.63694");
+
+        QGuiApplication::clipboard()->setText(replies);
+        user::click(dialog, "Paste ping’s output");
+        QVERIFY(user::visibleText(dialog).contains("Copy its last lines"));
+        QCOMPARE(roundTrip.text(), "24");
+
+        const auto read = [&dialog](const char* label, const QString& typed) {
+            auto& field = user::control<QLineEdit>(dialog, label);
+            field.setText(typed);
+            Q_EMIT field.editingFinished();
+            return field.text();
+        };
+        QCOMPARE(read("Ping loss", "1/200"), "0.5");
+        QCOMPARE(read("Round trip", "０．２秒"), "200");
+        QCOMPARE(read("Step time", "800 µs"), "0.8");
+        QCOMPARE(read("Bandwidth", "94.1 Mbits/sec"), "94.1");
+        QCOMPARE(read("Bandwidth", "94 Mbps"), "94");
+        QCOMPARE(read("Bandwidth", "1 Gbit/s"), "1000");
+        QCOMPARE(read("Bandwidth", "10 MB/s"), "80");
+        QCOMPARE(read("Bandwidth", "20 ms"), "20 ms");
+        QVERIFY(user::visibleText(dialog).contains("Bandwidth cannot have the unit of “20 ms”"));
+    }
+
+    void myNetworkReplacesASlowedPaceButNotTheUsersStepTime()
+    {
+        LabSession lab(m_loader);
+        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "workers.step_ms=5000"}));
+        const auto stepMsAfterApply = [&lab](const QString& typed = {}) {
+            NetworkDialog dialog(lab, nullptr);
+            dialog.show();
+            if (!typed.isEmpty()) {
+                user::control<QLineEdit>(dialog, "Step time").setText(typed);
+            }
+            const bool isMeasured =
+                QTest::qWaitFor([&dialog] { return user::visibleText(dialog).contains("A step takes"); }, kMeasuringMs);
+            dialog.accept();
+            return isMeasured ? lab.settings().scenario().workers.stepMs : 0.0;
+        };
+        const double measuredMs = stepMsAfterApply();
+        QVERIFY(measuredMs > 0.0 && measuredMs < 5000.0);
+        QCOMPARE(stepMsAfterApply("700"), 700.0);
+        QCOMPARE(stepMsAfterApply(), 700.0);
     }
 };
 

@@ -195,7 +195,10 @@ private Q_SLOTS:
         load("playground", {"network.latency_ms=4000"});
         LabSession& lab = m_leader->lab;
         QTRY_VERIFY_WITH_TIMEOUT(lab.pcs().slowestRoundTripMs(), kPatienceMs);
-        NetworkDialog(lab.settings(), nullptr).accept();
+        NetworkDialog dialog(lab, nullptr);
+        dialog.show();
+        dialog.accept();
+        QTRY_VERIFY_WITH_TIMEOUT(!dialog.isVisible(), kPatienceMs);
         QVERIFY(std::abs(2.0 * lab.settings().scenario().network.latencyMs - *lab.pcs().slowestRoundTripMs()) < 0.1);
     }
 

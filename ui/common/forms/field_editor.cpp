@@ -68,13 +68,6 @@ QString displayUnitOf(const FieldInfo& field)
     return field.isPercent ? QStringLiteral("%") : engineText(field.unit);
 }
 
-/// Removes the field's own unit from the end of \p text, as in "61.2 ms".
-QString withoutUnit(const QString& text, const FieldInfo& field)
-{
-    const QString unit = displayUnitOf(field);
-    return text.endsWith(unit) ? text.chopped(unit.size()) : text;
-}
-
 QString editableTextOf(const FieldInfo& field, const std::string& json)
 {
     if (field.isList()) {
@@ -324,7 +317,7 @@ void FieldEditor::commitNumber(const QString& text)
         Q_EMIT edited(m_field.path, text.toStdString());
         return;
     }
-    const std::optional<double> typed = parseTypedNumber(withoutUnit(text, m_field));
+    const std::optional<double> typed = parseTypedQuantity(text, m_field);
     const double number = typed.value_or(0.0) / displayScaleOf(m_field);
     const bool isInteger = m_field.type == FieldInfo::Type::integer;
     const bool isInRange = number >= m_field.minimum && number <= m_field.maximum;
@@ -336,6 +329,8 @@ void FieldEditor::commitNumber(const QString& text)
     const QString label = engineText(m_field.label);
     if (text.isEmpty()) {
         showError(tr("%1 is empty. Enter %2.").arg(label, rangeText(m_field)));
+    } else if (!typed && hasTypedUnit(text)) {
+        showError(tr("%1 cannot have the unit of “%3”. Enter %2.").arg(label, rangeText(m_field), text));
     } else {
         showError(tr("%1 must be %2 (you entered %3).").arg(label, rangeText(m_field), text));
     }

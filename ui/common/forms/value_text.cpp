@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/value_text.h"
 
+#include "ui/common/engine_text.h"
+
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QVariant>
 
 #include <cmath>
+#include <map>
 
 namespace gossip::ui {
 
@@ -50,6 +53,44 @@ qsizetype lastOfConsecutive(const QJsonArray& indices, qsizetype first)
     return last;
 }
 
+/// A unit, as a multiple of the base unit of its kind.
+struct TypedUnit {
+    enum class Kind { time, bandwidth, size };
+    Kind kind;
+    double factor;
+};
+
+/// \param name  In Unicode's form KC.
+std::optional<TypedUnit> unitNamed(const QString& name)
+{
+    static const std::map<std::string, double> kSeconds = {
+        {"us", 1e-6}, {"μs", 1e-6}, {"ms", 1e-3},  {"msec", 1e-3}, {"ミリ秒", 1e-3}, {"s", 1.0},
+        {"sec", 1.0}, {"秒", 1.0},  {"min", 60.0}, {"分", 60.0},   {"h", 3600.0},    {"時間", 3600.0}};
+    if (const auto time = kSeconds.find(name.toLower().toStdString()); time != kSeconds.end()) {
+        return TypedUnit{TypedUnit::Kind::time, time->second};
+    }
+    // Only the case of a lone B tells bytes from bits.
+    static const QRegularExpression kData(QStringLiteral("^([kmg]?)(bits?|bytes?|b)(/s|/sec|ps)?$"),
+                                          QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch data = kData.match(name);
+    if (!data.hasMatch()) {
+        return std::nullopt;
+    }
+    const QString prefix = data.captured(1).toLower();
+    const double multiple = prefix.isEmpty() ? 1.0 : std::pow(1000.0, 1 + QStringLiteral("kmg").indexOf(prefix));
+    const bool isBytes = data.captured(2) == u'B' || data.captured(2).startsWith(u"byte", Qt::CaseInsensitive);
+    const bool isPerSecond = !data.captured(3).isEmpty();
+    return TypedUnit{isPerSecond ? TypedUnit::Kind::bandwidth : TypedUnit::Kind::size,
+                     multiple * (isBytes ? 8.0 : 1.0)};
+}
+
+/// Captures the number and the unit of \p typed, if it has both.
+QRegularExpressionMatch matchQuantity(const QString& typed)
+{
+    static const QRegularExpression kQuantity(QStringLiteral(R"(^(.*[\d.])\s*([^\d\s.,][^\d\s]*)$)"));
+    return kQuantity.match(typed.normalized(QString::NormalizationForm_KC).trimmed());
+}
+
 }  // namespace
 
 QJsonValue parseJsonValue(const std::string& json)
@@ -89,6 +130,36 @@ std::optional<double> parseTypedNumber(const QString& typed)
         return std::nullopt;
     }
     return number;
+}
+
+std::optional<double> parseTypedQuantity(const QString& typed, const FieldInfo& field)
+{
+    const QStringList ratio = typed.normalized(QString::NormalizationForm_KC).split(u'/');
+    if (field.isPercent && ratio.size() == 2) {
+        const std::optional<double> part = parseTypedNumber(ratio[0]);
+        const std::optional<double> whole = parseTypedNumber(ratio[1]);
+        return part && whole > 0.0 ? std::optional(100.0 * *part / *whole) : std::nullopt;
+    }
+    const QRegularExpressionMatch quantity = matchQuantity(typed);
+    if (!quantity.hasMatch()) {
+        return parseTypedNumber(typed);
+    }
+    const std::optional<double> number = parseTypedNumber(quantity.captured(1));
+    const QString ownName = field.isPercent ? QStringLiteral("%") : QString::fromStdString(field.unit);
+    if (quantity.captured(2) == ownName || quantity.captured(2) == engineText(field.unit)) {
+        return number;
+    }
+    const std::optional<TypedUnit> given = unitNamed(quantity.captured(2));
+    const std::optional<TypedUnit> own = unitNamed(ownName);
+    if (!number || !given || !own || given->kind != own->kind) {
+        return std::nullopt;
+    }
+    return *number * (given->factor / own->factor);
+}
+
+bool hasTypedUnit(const QString& typed)
+{
+    return parseTypedNumber(matchQuantity(typed).captured(1)).has_value();
 }
 
 QJsonValue numberOrWord(const QString& text)

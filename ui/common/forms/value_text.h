@@ -28,6 +28,13 @@ QStringList splitEntries(const QString& text, QStringView separators = u",，、
 /// its thousands. With any other comma, as in 0,005, it is no number.
 std::optional<double> parseTypedNumber(const QString& typed);
 
+/// Reads a value for the number \p field in the unit that the field shows. A unit after the number is converted, such
+/// as "1.5 s" for milliseconds or "1 Gbps" for Mbit/s. A percentage may also be a ratio, such as "1/157".
+std::optional<double> parseTypedQuantity(const QString& typed, const FieldInfo& field);
+
+/// Returns true if \p typed is a number followed by a word, whether or not that is a unit.
+bool hasTypedUnit(const QString& typed);
+
 /// Returns a number, which may have full-width digits, or else \p text as a string.
 QJsonValue numberOrWord(const QString& text);
 

@@ -10,8 +10,8 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 #include <ranges>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -322,7 +322,7 @@ void ChartContents::addLatestModels(report::LineFigure& figure) const
     QString name = tr("latest models");
     for (const LabRunPtr& run : m_drawn | std::views::reverse) {
         if (!run->curves().latestScore.isEmpty()) {
-        add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, std::exchange(name, {})));
+            add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, std::exchange(name, {})));
         }
     }
 }

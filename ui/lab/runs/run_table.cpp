@@ -176,7 +176,7 @@ std::vector<RunTable::Column> RunTable::targetColumns() const
         return Cell{byteCountText(needed.bytes), double(needed.bytes)};
     };
     const QString percent = compactPercentText(target);
-    const QString help = tr("The target is reached when two tests in a row meet it.");
+    const QString help = tr("The target is reached once it has held at two tests with an exchange between them.");
     return {{.title = tr("Time to %1").arg(percent),
              .cell = [costCell](const LabRun& run) { return costCell(run, true); },
              .help = help},

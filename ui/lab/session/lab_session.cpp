@@ -14,7 +14,11 @@
 
 namespace gossip::ui {
 
-LabSession::LabSession(DatasetLoader& loader, QObject* parent) : QObject(parent), m_control(loader), m_preview(loader)
+LabSession::LabSession(DatasetLoader& loader, QObject* parent)
+    : QObject(parent),
+      m_loader(loader),
+      m_control(loader),
+      m_preview(loader)
 {
     connectControl();
     connectSettings();

@@ -36,6 +36,7 @@ public:
     [[nodiscard]] const LabSettings& settings() const { return m_settings; }
     [[nodiscard]] RuleSession& rules() { return m_rules; }
     [[nodiscard]] const RuleSession& rules() const { return m_rules; }
+    [[nodiscard]] DatasetLoader& loader() const { return m_loader; }
     [[nodiscard]] LabPcs& pcs() { return m_pcs; }
     [[nodiscard]] const LabPcs& pcs() const { return m_pcs; }
     /// Gives access to the phase and the failures of the active run, and pauses it, stops it and injects faults.
@@ -150,6 +151,7 @@ private:
     void onUpdated(const RunUpdate& update);
     void onEnded();
 
+    DatasetLoader& m_loader;
     RunSession m_control;
     LabLesson m_lesson;
     LabPcs m_pcs{m_lesson};

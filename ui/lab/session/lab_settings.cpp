@@ -183,7 +183,11 @@ Result<LabSettings::State> LabSettings::withKey(const std::string& path, const s
 Result<LabSettings::State> LabSettings::withNetwork(const MeasuredNetwork& network) const
 {
     GOSSIP_TRY_ASSIGN(State next, withWorkers(network.workers));
-    GOSSIP_TRY_ASSIGN(next.document, next.document.with(settingsFor(network, next.document.scenario())));
+    // At its real speed, a slowed example would be over before the first messages have arrived.
+    constexpr double kShortestShareOfRun = 0.25;
+    const double shortestStepMs = kShortestShareOfRun * experiment().scenario().workers.stepMs;
+    const Settings settings = settingsFor(network, next.document.scenario(), shortestStepMs);
+    GOSSIP_TRY_ASSIGN(next.document, next.document.with(settings));
     return next;
 }
 
@@ -250,6 +254,13 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
     }
     Q_EMIT replaced();
     return {};
+}
+
+bool LabSettings::hasAssumedStepTime() const
+{
+    const Scenario& loaded = experiment().scenario();
+    const bool isSlowedForViewing = loaded.clock == Clock::live && scenario().workers.stepMs == loaded.workers.stepMs;
+    return scenario().workload == Workload::training && (isSlowedForViewing || scenario().workers.stepMs == 0.0);
 }
 
 std::string LabSettings::rivalProtocol() const

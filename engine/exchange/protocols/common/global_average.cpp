@@ -354,6 +354,7 @@ void GlobalAverage::applyMean(Worker& worker, const Operand& mean)
 void GlobalAverage::finishAverage(Worker& worker)
 {
     applyMean(worker, {m_work, m_learningRate});
+    worker.recordSharedMix();
     if (averagesOnlySharedModels(worker.run())) {
         worker.seeSharedModel();
     } else if (RunningAverage* average = worker.runningAverage()) {

@@ -48,6 +48,7 @@ void ServerClient::receive(Worker& worker, Message message)
     if (kind != Kind::answer) {
         return;  // A late reply to a rejoin that has already completed.
     }
+    worker.recordSharedMix();
     if (m_waiting && round == m_round) {
         m_waiting = false;
         applyReply(worker, message.rawValues(), Arrival::inTime);

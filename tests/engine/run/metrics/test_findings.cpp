@@ -45,6 +45,8 @@ private Q_SLOTS:
     void theLimitOfOneSiteCountsTestImages();
     void aSiteKnowsTheClassesAmongItsOwnSamples();
     void theTargetIsReachedWhenTheNextEvaluationConfirmsIt();
+    void theTargetMustHoldThroughAnExchange();
+    void aHighPacketLossIsBeyondTheForecast();
     void theTargetUsesTheChosenMetric();
     void aDisabledTargetIsNeverReached();
     void aFieldsRangeIsTheOneThatTheScenarioTakes();
@@ -101,6 +103,57 @@ void TestFindings::theTargetIsReachedWhenTheNextEvaluationConfirmsIt()
     watch.add(evaluatedAt(16, 0.8));
     watch.add(evaluatedAt(18, 0.5));
     QCOMPARE(watch.reached()->timeS, 14.0);
+}
+
+void TestFindings::theTargetMustHoldThroughAnExchange()
+{
+    // Each evaluation comes a second later, with its accuracy and the number of the three workers that have just mixed.
+    using Evaluations = std::vector<std::pair<double, int>>;
+    const auto reachedS = [](const Evaluations& evaluations, const std::function<void(Record&)>& edit = {}) {
+        TargetAccuracyMonitor watch(twoSites());
+        double timeS = 0.0;
+        for (const auto& [accuracy, mixed] : evaluations) {
+            Record record = evaluatedAt(++timeS, accuracy);
+            record.metrics.workersAlive = 3;
+            record.workers.resize(3);
+            for (int worker = 0; worker < mixed; ++worker) {
+                record.workers[std::size_t(worker)].staleness = 0.0;
+            }
+            if (edit) {
+                edit(record);
+            }
+            watch.add(record);
+        }
+        return watch.reached() ? watch.reached()->timeS : 0.0;
+    };
+    QCOMPARE(reachedS({{0.9, 3}, {0.9, 0}, {0.9, 2}, {0.5, 1}}), 0.0);
+    QCOMPARE(reachedS({{0.9, 3}, {0.9, 0}, {0.9, 2}, {0.9, 1}}), 1.0);
+    QCOMPARE(reachedS({{0.9, 3}, {0.7, 0}, {0.85, 0}, {0.95, 3}}), 3.0);
+
+    // Where there are no exchanges, the next evaluation is enough.
+    const Evaluations silent{{0.5, 3}, {0.9, 0}, {0.9, 0}};
+    QCOMPARE(reachedS(silent), 0.0);
+    QCOMPARE(reachedS({{0.5, 0}, {0.9, 0}, {0.9, 0}}), 2.0);
+    QCOMPARE(reachedS(silent, [](Record& record) { record.groups.resize(3); }), 2.0);
+    const auto stopGossip = [](Record& record) {
+        for (WorkerRow& worker : record.workers) {
+            worker.probability = 0.0;
+        }
+    };
+    QCOMPARE(reachedS(silent, stopGossip), 2.0);
+}
+
+void TestFindings::aHighPacketLossIsBeyondTheForecast()
+{
+    const auto notesOn = [](double packetLoss) {
+        Scenario scenario;
+        Fault& fault = scenario.faults.emplace_back();
+        fault.kind = FaultKind::network;
+        fault.packetLoss = packetLoss;
+        return shortfallNotes(scenario, Summary());
+    };
+    QVERIFY(notesOn(0.5).at(0).str().starts_with("The forecast does not hold for a packet loss of 50 %"));
+    QVERIFY(notesOn(0.2).empty() && notesOn(1.0).empty());
 }
 
 void TestFindings::theTargetUsesTheChosenMetric()

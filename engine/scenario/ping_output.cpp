@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The three programs end like this, and translations keep the order of the numbers:
+//
+//   Windows   Packets: Sent = 157, Received = 156, Lost = 1 (0% loss),
+//             Minimum = 21ms, Maximum = 35ms, Average = 24ms
+//   Linux     157 packets transmitted, 156 received, +1 errors, 0.636943% packet loss, time 156221ms
+//             rtt min/avg/max/mdev = 21.005/24.113/35.410/1.902 ms
+//   macOS     157 packets transmitted, 156 packets received, 0.6% packet loss
+//             round-trip min/avg/max/stddev = 21.005/24.113/35.410/1.902 ms
+#include "engine/scenario/ping_output.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+namespace {
+
+/// A run of digits in the text, with the points and commas between them.
+struct PingNumber {
+    double value = 0.0;  ///< NaN if it is no number, such as an address.
+    char before = ' ';   ///< The byte right before it.
+    char after = ' ';    ///< The first byte after it that is no space.
+};
+
+bool isDigitAt(std::string_view text, std::size_t index)
+{
+    return index < text.size() && text[index] >= '0' && text[index] <= '9';
+}
+
+double valueOfDigits(std::string digits)
+{
+    std::ranges::replace(digits, ',', '.');  // Some languages have a decimal comma.
+    double value = 0.0;
+    const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    return problem == std::errc() && end == digits.data() + digits.size() ? value : NAN;
+}
+
+std::vector<PingNumber> numbersIn(std::string_view text)
+{
+    std::vector<PingNumber> numbers;
+    for (std::size_t first = 0; first < text.size(); ++first) {
+        std::size_t end = first;
+        const auto isSeparatorAt = [&](std::size_t i) {
+            return isDigitAt(text, i + 1) && (text[i] == '.' || text[i] == ',');
+        };
+        while (isDigitAt(text, end) || (end > first && isSeparatorAt(end))) {
+            ++end;
+        }
+        if (end > first) {
+            const std::size_t next = text.find_first_not_of(' ', end);
+            numbers.push_back({.value = valueOfDigits(std::string(text.substr(first, end - first))),
+                               .before = first > 0 ? text[first - 1] : ' ',
+                               .after = next == std::string_view::npos ? ' ' : text[next]});
+            first = end;
+        }
+    }
+    return numbers;
+}
+
+/// Returns the average if \p three numbers are the times of one of the programs.
+std::optional<double> averageOf(std::span<const PingNumber, 3> three)
+{
+    const auto isBetween = [](const PingNumber& average, const PingNumber& minimum, const PingNumber& maximum) {
+        return minimum.value <= average.value && average.value <= maximum.value;
+    };
+    // The unit begins with a letter of any alphabet. In UTF-8, those beyond ASCII have the highest bit.
+    const auto hasUnit = [](const PingNumber& number) { return number.after == 'm' || (number.after & 0x80) != 0; };
+    const bool hasSlashes = three[0].before != '/' && three[0].after == '/' && three[1].after == '/';
+    const bool isNoDate = three[2].after == '/' || three[2].after == 'm';
+    if (hasSlashes && isNoDate && isBetween(three[1], three[0], three[2])) {
+        return three[1].value;
+    }
+    const bool hasSameUnits = hasUnit(three[0]) && three[1].after == three[0].after && three[2].after == three[0].after;
+    if (hasSameUnits && isBetween(three[2], three[0], three[1])) {
+        return three[2].value;
+    }
+    return std::nullopt;
+}
+
+/// Returns the counts if \p sent and \p received are whole, and agree with the rounded \p percent that were lost.
+std::optional<PingSummary::Counts> countsOf(double sent, double received, double percent)
+{
+    constexpr double kMaxPings = 1e9;
+    const bool areWhole = sent == std::floor(sent) && received == std::floor(received);
+    const bool arePossible = areWhole && sent >= 1.0 && sent <= kMaxPings && received <= sent;
+    if (!arePossible || !(std::abs(100.0 * (sent - received) / sent - percent) <= 1.0)) {
+        return std::nullopt;
+    }
+    return PingSummary::Counts{.sent = int(sent), .lost = int(sent - received)};
+}
+
+/// Returns the counts that stand before a percentage, which is the last of \p numbers.
+std::optional<PingSummary::Counts> countsBefore(std::span<const PingNumber> numbers)
+{
+    constexpr std::size_t kMaxNumbersInLine = 8;
+    std::vector<double> backward;
+    for (auto number = numbers.rbegin(); number != numbers.rend() && backward.size() < kMaxNumbersInLine; ++number) {
+        if (number->before != '+') {  // That marks the errors and duplicates.
+            backward.push_back(number->value);
+        }
+    }
+    const bool listsLostPings = backward.size() > 3 && backward[3] == backward[2] + backward[1];
+    if (listsLostPings) {
+        if (const auto counts = countsOf(backward[3], backward[2], backward[0])) {
+            return counts;
+        }
+    }
+    return backward.size() > 2 ? countsOf(backward[2], backward[1], backward[0]) : std::nullopt;
+}
+
+}  // namespace
+
+Result<PingSummary> readPingOutput(std::string_view text)
+{
+    const std::vector<PingNumber> all = numbersIn(text);
+    std::span<const PingNumber> afterCounts = all;
+    PingSummary summary;
+    // If the text holds several outputs, the last one counts.
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const bool isPercentage = all[i].after == '%' || all[i].before == '%';
+        if (const auto counts = isPercentage ? countsBefore(std::span(all).first(i + 1)) : std::nullopt) {
+            summary.counts = counts;
+            afterCounts = std::span(all).subspan(i + 1);
+        }
+    }
+    if (summary.counts && summary.counts->lost == summary.counts->sent) {
+        return error(GOSSIP_TEXT("None of the %1 pings was answered. Check the address, and that the firewall lets "
+                                 "ping through."),
+                     {std::to_string(summary.counts->sent)});
+    }
+    for (std::size_t i = 0; i + 3 <= afterCounts.size(); ++i) {
+        if (const std::optional<double> average = averageOf(afterCounts.subspan(i).first<3>())) {
+            summary.roundTripMs = *average;
+            return summary;
+        }
+    }
+    return error(GOSSIP_TEXT("This is not the end of ping’s output. Copy its last lines, with the packets sent and "
+                             "received and the minimum, average and maximum time."));
+}
+
+}  // namespace gossip
