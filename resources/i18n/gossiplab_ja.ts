@@ -8110,10 +8110,6 @@
         <translation>最速とほぼ同じ速さの設定の中で、通信量が最も少ないためです。</translation>
     </message>
     <message>
-        <source>%1 spends %2 of the time waiting for the others.</source>
-        <translation>「%1」は、時間の%2をほかのPCを待つことに費やします。</translation>
-    </message>
-    <message>
         <source>The next best, %1, keeps %2 in %3 of %4 runs, and ends at %5.</source>
         <translation>次点の「%1」が%2を維持したのは%4回中%3回で、最終的には%5です。</translation>
     </message>
@@ -8248,6 +8244,10 @@
     <message>
         <source>The accuracy that time to target is measured against. It counts as reached once it has held through an exchange, and does not stop the run.</source>
         <translation>到達時間を測る基準の正解率です。交換の後も保てたら到達とみなします。到達しても実行は続きます。</translation>
+    </message>
+    <message>
+        <source>%1 spends %2 of the time waiting for the others, against %3.</source>
+        <translation>ほかのPCを待つ時間の割合は%3で、「%1」では%2になります。</translation>
     </message>
 </context>
 <context>

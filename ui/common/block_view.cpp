@@ -89,12 +89,14 @@ int columnToStretch(const report::Table& table)
 /// Fills the width of \p view, and keeps the texts of neighboring columns apart.
 void spreadColumns(QTableWidget& view, const report::Table& table)
 {
-    constexpr Px kGap(20);
+    constexpr Px kTextGap(20);
+    constexpr Px kNumberGap(10);
     const int stretched = columnToStretch(table);
-    for (int column = 0; column < stretched; ++column) {
+    for (int column = 0; column < view.columnCount(); ++column) {
+        const Px gap = column < stretched ? kTextGap : kNumberGap;
         view.horizontalHeader()->setSectionResizeMode(column, QHeaderView::Fixed);
         view.resizeColumnToContents(column);
-        view.setColumnWidth(column, view.columnWidth(column) + kGap.rounded());
+        view.setColumnWidth(column, view.columnWidth(column) + gap.rounded());
     }
     view.horizontalHeader()->setSectionResizeMode(stretched, QHeaderView::Stretch);
 }

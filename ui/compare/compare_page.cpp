@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_page.h"
 
+#include "engine/core/text/joined_texts.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/search_report.h"
 #include "engine/scenario/rule_file.h"
@@ -291,7 +292,10 @@ void ComparePage::showResult(const ComparisonResult& result)
 {
     using Kind = report::Paragraph::Kind;
     report::Blocks headline{report::Paragraph{Kind::headline, {result.verdict}}};
-    report::addParagraph(headline, Kind::plain, result.explanation);
+    if (!result.explanation.empty()) {  // A line for each sentence would leave the chart too little room.
+        report::addParagraph(headline, Kind::plain,
+                             {joinedTexts(QT_TRANSLATE_NOOP("engine", "%1 %2"), result.explanation)});
+    }
     m_headline->setBlocks(std::move(headline));
 
     const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result);

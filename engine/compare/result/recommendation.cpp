@@ -108,8 +108,9 @@ private:
         } else if (score(rival).timeS <= kTieFactor * score(0).timeS && score(rival).bytes > score(0).bytes) {
             sentences.push_back({GOSSIP_TEXT("It is about as fast as any, and sends the least of those."), {}});
         } else if (waitedShare(rival) >= waitedShare(0) + kNotableWaitedShare) {
-            sentences.push_back({GOSSIP_TEXT("%1 spends %2 of the time waiting for the others."),
-                                 {name(rival), formatPercent(waitedShare(rival), 0)}});
+            sentences.push_back(
+                {GOSSIP_TEXT("%1 spends %2 of the time waiting for the others, against %3."),
+                 {name(rival), formatPercent(waitedShare(rival), 0), formatPercent(waitedShare(0), 0)}});
         } else if (const std::optional<LocalizedText> steps = fewerStepsThan(rival)) {
             sentences.push_back(*steps);
         }

@@ -87,7 +87,7 @@ SearchSpace searchSpaceOf(const ComparisonPlan& plan, std::size_t variant)
     return space;
 }
 
-std::vector<TunedValues> neighborsOf(const SearchSpace& space, const TunedValues& center, bool isFarOff)
+std::vector<TunedValues> neighborsOf(const SearchSpace& space, const TunedValues& center)
 {
     std::vector<TunedValues> neighbors;
     for (std::size_t i = 1; i < space.rates.size(); ++i) {
@@ -103,10 +103,14 @@ std::vector<TunedValues> neighborsOf(const SearchSpace& space, const TunedValues
     if (center.runningAverage) {
         neighbors.emplace_back(center).runningAverage = !*center.runningAverage;
     }
-    if (isFarOff) {
-        addScaledCopies(neighbors, center, &TunedValues::learningRate, {1.0 / 64, 1.0 / 8, 8.0, 64.0});
-    }
     return neighbors;
+}
+
+std::vector<TunedValues> distantLearningRates(const TunedValues& center)
+{
+    std::vector<TunedValues> distant;
+    addScaledCopies(distant, center, &TunedValues::learningRate, {1.0 / 64, 1.0 / 8, 8.0, 64.0});
+    return distant;
 }
 
 std::size_t defaultVariantOf(const ComparisonPlan& plan)

@@ -27,10 +27,11 @@ struct SearchSpace {
 SearchSpace searchSpaceOf(const ComparisonPlan& plan, std::size_t variant);
 
 /// Returns the settings that differ from \p center in one value: by the next exchange rate, by twice or half the
-/// learning rate or the coupling, or by the running average. They may be out of range. \param isFarOff  True if \p
-/// center has learned nothing. Close neighbors would then not show the way, so much higher
-///                  and lower learning rates are added.
-std::vector<TunedValues> neighborsOf(const SearchSpace& space, const TunedValues& center, bool isFarOff);
+/// learning rate or the coupling, or by the running average. They may be out of range.
+std::vector<TunedValues> neighborsOf(const SearchSpace& space, const TunedValues& center);
+
+/// Returns \p center with learning rates that are 8 and 64 times as high, and as low.
+std::vector<TunedValues> distantLearningRates(const TunedValues& center);
 
 /// Returns the variant that the user would use without advice: the first with the scenario's protocol, or else the
 /// first.

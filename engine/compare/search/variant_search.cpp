@@ -92,7 +92,17 @@ private:
         if (m_tried.size() >= kMaxSettings) {
             return;
         }
-        for (const TunedValues& values : neighborsOf(m_space, best.values, hasLearnedNothing(best))) {
+        tryNewSettings(neighborsOf(m_space, best.values), best);
+        // On a plateau, close neighbors do not show the way.
+        const bool fallsShort = hasTarget(m_plan.firstScenario) ? !keepsTarget(best) : hasLearnedNothing(best);
+        if (m_step.runs.empty() && fallsShort) {
+            tryNewSettings(distantLearningRates(best.values), best);
+        }
+    }
+
+    void tryNewSettings(const std::vector<TunedValues>& settings, const TriedSetting& best)
+    {
+        for (const TunedValues& values : settings) {
             const bool isTried = std::ranges::count(m_tried, values, &TriedSetting::values) > 0;
             if (!isTried && trialScenario(m_plan, trialWith(values))) {
                 addTuningRuns(values, 0, 1, cutoffAgainst(best));
@@ -209,7 +219,7 @@ private:
     void estimateLaterRuns()
     {
         constexpr std::size_t kUsualMoves = 3;
-        const std::size_t runsPerMove = neighborsOf(m_space, m_space.start, false).size() + kTuningSeeds - 1;
+        const std::size_t runsPerMove = neighborsOf(m_space, m_space.start).size() + kTuningSeeds - 1;
         const std::size_t usual = kTuningSeeds + kUsualMoves * runsPerMove;
         std::size_t planned = m_step.runs.size();
         for (const TriedSetting& setting : m_tried) {

@@ -26,6 +26,7 @@ class TestSearch : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void tuningFindsTheBestValues();
+    void tuningLeavesAPlateau();
     void trafficBreaksOnlyTies();
     void eachProtocolGetsTheRunningAverageIfItHelps();
     void tuningNeverSeesTheSeedsOfTheResults();
@@ -228,6 +229,16 @@ void TestSearch::tuningFindsTheBestValues()
                        "training.running_average=false", "workers.step_ms=20"}));
 }
 
+void TestSearch::tuningLeavesAPlateau()
+{
+    const World world = [](const Trial& run) {
+        const double rate = *run.tuned.learningRate;
+        return rate < 0.5 ? Fate{.quality = 0.7} : Fate{.timeS = 10.0 * penalty(rate, 1.6)};
+    };
+    const ComparisonResult result = InventedComparison(searchOf({"allreduce"}), world).result();
+    QCOMPARE(advisedValues(result).learningRate, std::optional(1.6));
+}
+
 void TestSearch::trafficBreaksOnlyTies()
 {
     const ComparisonResult result =
@@ -356,7 +367,7 @@ void TestSearch::theAdviceSaysWhyAndWhatTheRunnerUpTrades()
     QCOMPARE(
         adviceOn({.timeS = 20.0, .waitedShare = 0.82}, {.timeS = 10.0}),
         "Use GoSGD: it reaches 90 % in 10.0 s, and sends 2.0 MB. All-reduce SGD spends 82 % of the time waiting for "
-        "the others. All-reduce SGD would be 10 s slower, with 10 times the traffic.");
+        "the others, against 0 %. All-reduce SGD would be 10 s slower, with 10 times the traffic.");
     QCOMPARE(adviceOn({.timeS = 10.0, .waitedShare = 0.82, .steps = 128}, {.timeS = 12.5}),
              "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. It waits 82 % of the time, but needs "
              "only 16 steps, against 100. GoSGD would be 2.5 s slower, for 1/4 of the traffic.");

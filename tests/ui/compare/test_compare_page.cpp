@@ -271,7 +271,8 @@ void TestComparePage::aSelectedPointIsTriedInTheLab()
     const QSignalSpy loads(rig.page.get(), &ComparePage::experimentRequested);
     user::click(*rig.page, "What should we use?");
     rig.useInLab("local-sgd");
-    QCOMPARE(rig.lab.settings().setField("training.learning_rate", "0.02"), QString());  // This leaves room for tuning.
+    QCOMPARE(rig.lab.settings().setField("training.learning_rate", "0.2"), QString());
+    QCOMPARE(rig.lab.settings().setField("protocol.tau", "10"), QString());  // This leaves room for tuning.
     rig.uncheck({"GoSGD", "Update gossip", "All-reduce SGD"});
     QVERIFY(rig.compare());
     QVERIFY(rig.figure().markers.size() > 1);
