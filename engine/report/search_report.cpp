@@ -73,6 +73,9 @@ LocalizedText searchFootnote(const ComparisonResult& result)
                                   ? GOSSIP_TEXT("Simulated. Means of up to %1 runs that the tuning did not see.")
                                   : GOSSIP_TEXT("Means of up to %1 runs that the tuning did not see."),
                               {std::to_string(result.plan.seeds.size())}};
+    if (!result.ranksByTime && result.advice && result.advice->level) {
+        return {GOSSIP_TEXT("%1 The time is that to one point below the best result."), {means}};
+    }
     if (!result.ranksByTime) {
         return means;
     }
@@ -86,12 +89,12 @@ LocalizedText searchFootnote(const ComparisonResult& result)
 LocalizedText timeCell(const ComparisonResult& result, const VariantResult& finalist,
                        const compare::SettingScore& score)
 {
-    const std::string time = formatSeconds(score.timeS);
+    const std::string time = formatAdvisedTime(score.timeS);
     if (score.qualifies || !result.advice->level) {
         return {GOSSIP_TEXT("%1 s"), {time}};
     }
     if (score.isUndecided) {
-        return {GOSSIP_TEXT("undecided at %1 s"), {formatSeconds(finalist.timeS->mean)}};
+        return {GOSSIP_TEXT("undecided at %1 s"), {formatAdvisedTime(finalist.timeS->mean)}};
     }
     if (result.ranksByTime && finalist.reached > 0) {
         const LocalizedText seconds{GOSSIP_TEXT("%1 s"), {time}};
@@ -103,36 +106,57 @@ LocalizedText timeCell(const ComparisonResult& result, const VariantResult& fina
     return {GOSSIP_TEXT("not in %1 s"), {time}};
 }
 
-Table::Row settingRow(const LocalizedText& name, const VariantResult& variant)
+LocalizedText settingCell(const VariantResult& variant)
 {
-    return {.cells = {name, tunedValuesLabel(variant).value_or(verbatim("–"))}};
+    return tunedValuesLabel(variant).value_or(verbatim("–"));
 }
 
-/// Adds the three measures and the idle time to \p table, and a row for each finalist of the advice.
-void addAdviceRows(Table& table, const ComparisonResult& result)
+void addMeasureColumns(Table& table, const ComparisonResult& result)
 {
-    const Advice& advice = *result.advice;
     LocalizedText time{GOSSIP_TEXT("Time"), {}};
-    if (advice.level) {
-        time = {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(*advice.level)}};
+    if (result.advice && result.advice->level) {
+        time = {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(*result.advice->level)}};
     }
     for (const LocalizedText& title : {measureTitle(result), time, LocalizedText{GOSSIP_TEXT("Traffic"), {}},
                                        LocalizedText{GOSSIP_TEXT("Idle time"), {}}}) {
         table.columns.push_back({.title = title, .isNumber = true});
     }
-    for (std::size_t place = 0; place < advice.finalists.size(); ++place) {
-        const VariantResult& finalist = result.finalists[advice.finalists[place]];
-        const compare::SettingScore& score = advice.scores[place];
-        const bool isPresent = advice.finalists[place] == advice.present;
-        const LocalizedText name =
-            isPresent ? LocalizedText{GOSSIP_TEXT("%1 as it is"), {finalist.name}} : finalist.name;
-        Table::Row& row = table.rows.emplace_back(settingRow(name, finalist));
-        row.isBold = place == 0;
-        row.cells.push_back(verbatim(score.quality ? formatQuality(*score.quality, result.quality()) : "–"));
-        row.cells.push_back(timeCell(result, finalist, score));
-        row.cells.push_back(verbatim(formatBytes(score.bytes)));
-        row.cells.push_back(idleTimeCell(finalist).value_or(verbatim("–")));
+}
+
+LocalizedText finalQualityCell(const ComparisonResult& result, const VariantResult& variant)
+{
+    const std::optional<Estimate>& quality = result.qualityOf(variant);
+    return verbatim(quality ? formatQuality(quality->mean, result.quality()) : "–");
+}
+
+/// Returns the row of the finalist at \p place in the advice.
+Table::Row adviceRow(const ComparisonResult& result, std::size_t place)
+{
+    const Advice& advice = *result.advice;
+    const VariantResult& finalist = result.finalists[advice.finalists[place]];
+    const compare::SettingScore& score = advice.scores[place];
+    const bool isPresent = advice.finalists[place] == advice.present;
+    const LocalizedText name = isPresent ? LocalizedText{GOSSIP_TEXT("%1 as it is"), {finalist.name}} : finalist.name;
+    return {.cells = {name, settingCell(finalist), finalQualityCell(result, finalist),
+                      timeCell(result, finalist, score), verbatim(formatBytes(score.bytes)),
+                      idleTimeCell(finalist).value_or(verbatim("–"))},
+            .isBold = place == 0};
+}
+
+/// Returns the row of a variant that the advice has not weighed, such as one on another network.
+Table::Row unrankedRow(const ComparisonResult& result, const VariantResult& variant)
+{
+    LocalizedText time = verbatim("–");
+    LocalizedText traffic = verbatim("–");
+    if (result.ranksByTime) {
+        time = amountToTargetText(variant, {GOSSIP_TEXT("%1 s"), {formatTimeToTarget(variant)}});
+        traffic = *trafficToTargetCell(variant);
+    } else if (variant.timeS && variant.bytesSent) {
+        time = {GOSSIP_TEXT("%1 s in all"), {formatAdvisedTime(variant.timeS->mean)}};
+        traffic = verbatim(formatBytes(variant.bytesSent->mean));
     }
+    return {.cells = {variant.name, settingCell(variant), finalQualityCell(result, variant), time, traffic,
+                      idleTimeCell(variant).value_or(verbatim("–"))}};
 }
 
 }  // namespace
@@ -181,13 +205,13 @@ Table recommendationTable(const ComparisonResult& result)
                             {{GOSSIP_TEXT("Setting"), {}}}},
                 .rows = {},
                 .note = searchFootnote(result)};
-    if (result.advice) {
-        addAdviceRows(table, result);
+    addMeasureColumns(table, result);
+    for (std::size_t place = 0; result.advice && place < result.advice->finalists.size(); ++place) {
+        table.rows.push_back(adviceRow(result, place));
     }
     for (std::size_t i = 0; i < result.variants.size(); ++i) {
         if (!result.advice || std::ranges::count(result.ranking, i) == 0) {
-            Table::Row& row = table.rows.emplace_back(settingRow(result.variants[i].name, result.variants[i]));
-            row.cells.resize(table.columns.size(), verbatim("–"));
+            table.rows.push_back(unrankedRow(result, result.variants[i]));
         }
     }
     return table;

@@ -526,9 +526,6 @@ void Recorder::complete(PendingRecord& pending)
     if (pending.bestCandidate) {
         keepIfBest(job, *pending.bestCandidate);
     }
-    if (pending.isComplete) {  // One PC cannot decide from its own workers that the run has reached the target.
-        m_target.add(record);
-    }
     if (pending.isFinal()) {
         m_finalModels = std::move(models);
         m_finalModels.isBrief = pending.scope == Scope::brief;
@@ -601,6 +598,9 @@ void Recorder::publish(bool wait)
         if (evaluated) {
             complete(first);
             leaveTimeForTraining(first);
+        }
+        if (first.isComplete || !evaluated) {  // One PC cannot decide from its own scores that the target is reached.
+            m_target.add(first.record);
         }
         m_lastRecord = std::move(first.record);
         m_consensusRate.add(m_lastRecord->metrics, m_scenario.workers.count);

@@ -8090,10 +8090,6 @@
         <translation>どのプロトコルも%2〜%3秒で%1に到達します。</translation>
     </message>
     <message>
-        <source>%1 is undecided: it had used up its steps after %2 s.</source>
-        <translation>「%1」は%2秒でステップ数の上限に達したため、未決着です。</translation>
-    </message>
-    <message>
         <source>Use %1: it reaches %2 in %3 s, and sends %4.</source>
         <translation>「%1」を推奨します。%3秒で%2に到達し、通信量は%4です。</translation>
     </message>
@@ -8112,18 +8108,6 @@
     <message>
         <source>The next best, %1, keeps %2 in %3 of %4 runs, and ends at %5.</source>
         <translation>次点の「%1」が%2を維持したのは%4回中%3回で、最終的には%5です。</translation>
-    </message>
-    <message>
-        <source>The next best, %1, ends at %2.</source>
-        <translation>次点の「%1」は、最終的に%2です。</translation>
-    </message>
-    <message>
-        <source>It waits %1 of the time, but needs only %2 steps, against %3.</source>
-        <translation>時間の%1は待ち時間ですが、次点が%3ステップかかるところを%2ステップで済みます。</translation>
-    </message>
-    <message>
-        <source>It needs only %1 steps, against %2.</source>
-        <translation>次点が%2ステップかかるところを、%1ステップで済みます。</translation>
     </message>
     <message>
         <source>as fast</source>
@@ -8248,6 +8232,34 @@
     <message>
         <source>%1 spends %2 of the time waiting for the others, against %3.</source>
         <translation>ほかのPCを待つ時間の割合は%3で、「%1」では%2になります。</translation>
+    </message>
+    <message>
+        <source>Undecided, because the steps ran out before that time: %1. A higher step limit would tell.</source>
+        <translation>%1は、その時間より前にステップ数の上限に達したため未決着です。上限を増やすと判定できます。</translation>
+    </message>
+    <message>
+        <source>It waits %4 of the time, but needs only %1 steps, against %2 for %3.</source>
+        <translation>時間の%4は待ち時間ですが、「%3」が%2ステップかかるところを%1ステップで済みます。</translation>
+    </message>
+    <message>
+        <source>It needs only %1 steps, against %2 for %3.</source>
+        <translation>「%3」が%2ステップかかるところを、%1ステップで済みます。</translation>
+    </message>
+    <message>
+        <source>There is no advice: every setting diverged, or delivered no message.</source>
+        <translation>推奨できる設定はありません。どの設定も、発散したか、メッセージが1つも届きませんでした。</translation>
+    </message>
+    <message>
+        <source>%1 The time is that to one point below the best result.</source>
+        <translation>%1時間は、最高値の1ポイント下に達するまでの値です。</translation>
+    </message>
+    <message>
+        <source>%1 s in all</source>
+        <translation>全体で%1秒</translation>
+    </message>
+    <message>
+        <source>The next best, %1, ends at %2.</source>
+        <translation>次点の「%1」は、最終的に%2です。</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints the tables of results/recommendation.md: what `compare --tune` recommends, against the fastest setting of a full grid.
+"""Prints the tables of results/recommendation.md: whether the advice of `compare --tune` holds, and is as fast as a full grid's best.
 
 The search, the grid and the final measurement each have their own seeds. Comparisons that OUT already holds are resumed or only read.
 """
@@ -9,6 +9,7 @@ import argparse
 import csv
 import itertools
 import math
+import resource
 import statistics
 from pathlib import Path
 
@@ -39,6 +40,21 @@ CASES = {
     "Non-IID digits, 2 ms, one straggler": (
         DIGITS, ["network.latency_ms=2", "workers.speed=[0.25,1,1,1,1,1]", "stop.seconds=10", "stop.target_accuracy=0.8"],
         ["gosgd", "easgd"], [0.1, 0.2, 0.4, 0.8, 1.6]),
+}
+
+
+RUN_ON_SEEDS = list(range(401, 411))
+WINDOW_PROTOCOLS = ["gosgd", "update-gossip", "local-sgd", "allreduce"]
+# Each bundled example has its settings and its target.
+EXAMPLES = {
+    "Factories, slowed, 120 ms, 0.5 %, 3 Mbit/s": (
+        "lab-factories", ["network.latency_ms=120", "network.packet_loss=0.005", "network.bandwidth_mbps=3"], 0.9),
+    "Factories, 0.55 ms per step, 40 ms, 0.25 %, 20 Mbit/s": (
+        "lab-factories",
+        ["workers.step_ms=0.55", "network.latency_ms=40", "network.packet_loss=0.0025", "network.bandwidth_mbps=20"], 0.9),
+    "Playground, 30 ms, 1 %": ("playground", ["network.latency_ms=30", "network.packet_loss=0.01"], 0.9),
+    "One slow PC": ("lab-slow-pc", [], 0.7),
+    "An unreliable network": ("lab-unreliable-network", [], 0.85),
 }
 
 
@@ -82,20 +98,42 @@ def print_row(cli, common, name, chosen, reference, out):
           f"| {ratio_text(times, grid_times)} | {ratio_text(traffic, grid_traffic)} | {misses} / {grid_misses} |", flush=True)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
-    parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
-    arguments = parser.parse_args()
-    cli = arguments.cli
+def print_examples(cli, out):
+    print("| Example | Advice | Time | Kept at twice the time | CPU time of the search |\n|---|---|--:|--:|--:|")
+    for number, (name, (scenario, settings, target)) in enumerate(EXAMPLES.items()):
+        folder = out / f"example-{number}"
+        before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
+        search = compare(cli, {"scenario": scenario, "set": settings, "protocols": WINDOW_PROTOCOLS, "tune": True}, folder / "search")
+        cpu_s = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before
+        chosen = next(row for row in search["variants"] if row["variant"] == search["recommended"])
+        time_s = chosen["time_to_target_s"]
+        run_on = [*settings, *search["recommended_settings"], f"stop.seconds={2 * time_s}", "evaluation.every_s=1000"]
+        compare(cli, {"scenario": scenario, "set": run_on, "seeds": RUN_ON_SEEDS}, folder / "run-on")
+        with (folder / "run-on" / "runs.csv").open(encoding="utf-8-sig") as file:
+            kept = sum(float(run["accuracy"] or 0) >= target - 0.05 for run in csv.DictReader(file))
+        print(f"| {name} | {setting_text(chosen)} | {time_s:.2f} s | {kept} of {len(RUN_ON_SEEDS)} | {cpu_s:.0f} s |", flush=True)
+
+
+def print_grids(cli, folder):
     print("| Scenario | Recommended | Fastest of the grid | Time | Relative time | Relative traffic | Misses |\n|---|---|---|--:|--:|--:|--:|")
     for number, (name, (scenario, settings, protocols, learning_rates)) in enumerate(CASES.items()):
-        out = arguments.out / str(number)
+        out = folder / str(number)
         common = {"scenario": scenario, "set": settings}
         search = compare(cli, {**common, "set": [*settings, UNTUNED_RATE], "protocols": protocols, "tune": True}, out / "search")
         grid = compare(cli, {**common, "variants": list(grid_variants(protocols, learning_rates)), "seeds": GRID_SEEDS}, out / "grid")
         chosen = next(row for row in search["variants"] if row["variant"] == search["recommended"])
         print_row(cli, common, name, chosen, fastest(grid["variants"]), out)
+
+
+def main():
+    tables = {"examples": print_examples, "grids": print_grids}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
+    parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
+    parser.add_argument("--tables", nargs="+", choices=tables, default=list(tables))
+    arguments = parser.parse_args()
+    for name in arguments.tables:
+        tables[name](arguments.cli, arguments.out)
 
 
 if __name__ == "__main__":

@@ -253,7 +253,7 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     // The names of variants stay whole, because they can differ anywhere.
     text += blocksText(blocks, std::numeric_limits<int>::max());
     if (const Settings settings = settingsOfFinalist(result, -1); !settings.empty()) {
-        text += "To use it: " + formatSetOptions(settings) + "\n";
+        text += "To use it: gossiplab-cli run " + folder + "/scenario.json " + formatSetOptions(settings) + "\n";
     }
     if (!result.isComplete) {
         text += "To continue: gossiplab-cli compare " + folder + " --resume\n";

@@ -333,6 +333,11 @@ std::string formatTimeToTarget(const VariantResult& variant)
     return formatSeconds(variant.timeToTargetS.value_or(Estimate()).mean, variant.resolutionS);
 }
 
+std::string formatAdvisedTime(double seconds)
+{
+    return seconds < 0.1 ? formatSignificant(seconds, 2) : formatSeconds(seconds);
+}
+
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))
 {
     std::string text = format(estimate.mean);

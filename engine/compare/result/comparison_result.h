@@ -107,7 +107,7 @@ struct ComparisonResult {
     /// Only in a search: the finalists so far. Later results of the same search only append to this list.
     std::vector<VariantResult> finalists;
     std::vector<TuningResult> tuning;  ///< Only in a search that is not complete.
-    std::optional<Advice> advice;      ///< Only in a complete search, if any variant has a result.
+    std::optional<Advice> advice;      ///< Only in a complete search, if any setting can be used.
     std::size_t modelParameters = 0;   ///< Of the first run that has ended, or 0.
     bool isComplete = false;
     /// True if a competing variant reached the target and kept it. Otherwise qualityOf() ranks the variants.
@@ -169,6 +169,9 @@ std::string formatQuality(double value, Quality quality);
 
 /// Formats the mean time to the target as precisely as it is known, without its unit.
 std::string formatTimeToTarget(const VariantResult& variant);
+
+/// Formats a time of the advice without its unit. With a measured step time, it can be a few milliseconds.
+std::string formatAdvisedTime(double seconds);
 
 /// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));

@@ -128,6 +128,7 @@ std::vector<const VariantResult*> measuredFinalists(const ComparisonResult& resu
             measured.push_back(&finalist);
         }
     }
+    std::ranges::stable_sort(measured, {}, [](const VariantResult* finalist) { return finalist->firstRun.variant; });
     return measured;
 }
 

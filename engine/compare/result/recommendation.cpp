@@ -3,6 +3,7 @@
 
 #include "engine/compare/search/search_space.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/joined_texts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -32,7 +33,7 @@ public:
         const auto [fastest, slowest] = std::ranges::minmax(m_advice.scores, {}, &SettingScore::timeS);
         return {advice,
                 {GOSSIP_TEXT("All protocols reach %1 in %2 to %3 s."),
-                 {level(), formatSeconds(fastest.timeS), formatSeconds(slowest.timeS)}}};
+                 {level(), formatAdvisedTime(fastest.timeS), formatAdvisedTime(slowest.timeS)}}};
     }
 
     [[nodiscard]] std::vector<LocalizedText> toUseTheBest() const
@@ -44,11 +45,16 @@ public:
                 sentences.push_back(tradeOf(*rival));
             }
         }
+        std::vector<LocalizedText> undecided;
         for (std::size_t place = 1; place < m_advice.scores.size(); ++place) {
             if (score(place).isUndecided && m_result.isRecommended(finalist(place))) {
-                sentences.push_back({GOSSIP_TEXT("%1 is undecided: it had used up its steps after %2 s."),
-                                     {name(place), formatSeconds(finalist(place).timeS->mean)}});
+                undecided.push_back(name(place));
             }
+        }
+        if (!undecided.empty()) {
+            sentences.push_back({GOSSIP_TEXT("Undecided, because the steps ran out before that time: %1. A higher step "
+                                             "limit would tell."),
+                                 {joinedTexts(GOSSIP_TEXT("%1, %2"), undecided)}});
         }
         return sentences;
     }
@@ -83,7 +89,7 @@ private:
 
     [[nodiscard]] LocalizedText whatToUse() const
     {
-        const std::string time = formatSeconds(score(0).timeS);
+        const std::string time = formatAdvisedTime(score(0).timeS);
         const std::string traffic = formatBytes(score(0).bytes);
         if (m_result.ranksByTime) {
             return {GOSSIP_TEXT("Use %1: it reaches %2 in %3 s, and sends %4."), {name(0), level(), time, traffic}};
@@ -123,7 +129,8 @@ private:
                     {name(rival), level(), std::to_string(score(rival).keptRuns), std::to_string(finalist(rival).runs),
                      quality(rival)}};
         }
-        return {GOSSIP_TEXT("The next best, %1, ends at %2."), {name(rival), quality(rival)}};
+        const LocalizedText lower = markedIfChance({"%1", {quality(rival)}}, rival);
+        return {GOSSIP_TEXT("The next best, %1, ends at %2."), {name(rival), lower}};
     }
 
     [[nodiscard]] std::optional<LocalizedText> fewerStepsThan(std::size_t rival) const
@@ -134,35 +141,42 @@ private:
         if (!m_result.ranksByTime || kTieFactor * double(stepsOf(0)) >= double(stepsOf(rival))) {
             return std::nullopt;
         }
+        std::vector<TextArgument> arguments{formatCount(stepsOf(0)), formatCount(stepsOf(rival)), name(rival)};
         if (waitedShare(0) >= waitedShare(rival) + kNotableWaitedShare) {
-            return LocalizedText{
-                GOSSIP_TEXT("It waits %1 of the time, but needs only %2 steps, against %3."),
-                {formatPercent(waitedShare(0), 0), formatCount(stepsOf(0)), formatCount(stepsOf(rival))}};
+            arguments.emplace_back(formatPercent(waitedShare(0), 0));
+            return LocalizedText{GOSSIP_TEXT("It waits %4 of the time, but needs only %1 steps, against %2 for %3."),
+                                 arguments};
         }
-        return LocalizedText{GOSSIP_TEXT("It needs only %1 steps, against %2."),
-                             {formatCount(stepsOf(0)), formatCount(stepsOf(rival))}};
+        return LocalizedText{GOSSIP_TEXT("It needs only %1 steps, against %2 for %3."), arguments};
     }
 
     [[nodiscard]] LocalizedText timeAgainstAdvised(std::size_t rival) const
     {
         const double laterS = score(rival).timeS - score(0).timeS;
-        if (formatSeconds(score(rival).timeS) == formatSeconds(score(0).timeS)) {
+        if (formatAdvisedTime(score(rival).timeS) == formatAdvisedTime(score(0).timeS)) {
             return {GOSSIP_TEXT("as fast"), {}};
         }
         const LocalizedText difference{laterS > 0.0 ? GOSSIP_TEXT("%1 s slower") : GOSSIP_TEXT("%1 s faster"),
                                        {formatSignificant(std::abs(laterS), std::abs(laterS) < 100.0 ? 2 : 5)}};
+        return m_result.ranksByTime ? markedIfChance(difference, rival) : difference;
+    }
+
+    /// Marks \p statement if the difference from \p rival, in what ranks the variants, is not significant.
+    [[nodiscard]] LocalizedText markedIfChance(const LocalizedText& statement, std::size_t rival) const
+    {
         const auto evidenceOf = [this](std::size_t place) { return m_evidence[m_advice.finalists[place]]; };
-        if (m_result.ranksByTime && !logTimeRatio(evidenceOf(rival), evidenceOf(0)).isSignificant) {
-            return {GOSSIP_TEXT("%1 (which may be chance)"), {difference}};
+        if (leadOver(m_result, evidenceOf(0), evidenceOf(rival)).isSignificant) {
+            return statement;
         }
-        return difference;
+        return {GOSSIP_TEXT("%1 (which may be chance)"), {statement}};
     }
 
     [[nodiscard]] LocalizedText tradeOf(std::size_t rival) const
     {
         const LocalizedText time = timeAgainstAdvised(rival);
         const double ratio = score(rival).bytes / score(0).bytes;
-        if (!std::isnormal(ratio) || formatRatio(ratio) == "1") {
+        const bool isSimilar = ratio > 0.5 && ratio < 2.0;
+        if (isSimilar || !std::isnormal(ratio)) {
             return {GOSSIP_TEXT("%1 would be %2, and send %3."), {name(rival), time, formatBytes(score(rival).bytes)}};
         }
         return {ratio < 1.0 ? GOSSIP_TEXT("%1 would be %2, for %3 of the traffic.")
@@ -214,6 +228,11 @@ void addAdvice(ComparisonResult& result, const std::vector<SettingRuns>& runs,
         competingRuns.push_back(runs[finalist]);
     }
     Standings standings = standingsOf(competingRuns, scenario);
+    if (!standings.scores[standings.order.front()].isUsable) {
+        result.hasWinner = false;
+        result.verdict = {GOSSIP_TEXT("There is no advice: every setting diverged, or delivered no message."), {}};
+        return;
+    }
     const auto present = std::size_t(std::ranges::find(competing, advice.present) - competing.begin());
     const bool keepsDefault =
         result.ranking.size() > 1 && present < competing.size() && isChoiceImmaterial(standings, present, scenario);

@@ -16,16 +16,23 @@ LocalizedText twoSentences(const LocalizedText& first, const LocalizedText& seco
     return {GOSSIP_TEXT("%1 %2"), {first, second}};
 }
 
-/// Returns by how much the variant with the evidence \p first is better than that with \p other.
-Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other)
+/// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
+/// seeds.
+Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
 {
-    if (result.ranksByTime) {
-        return logTimeRatio(other, first);
-    }
-    if (result.quality() == Quality::score) {
-        return differenceOverSeeds(first.scores, other.scores, first.testLabels);
-    }
-    return pairedDifference(other.distances, first.distances);
+    // Around the mean m, log(t) is about log(m) + t / m - 1. The mean of these values is exactly log(m), so a paired
+    // t test on them tests the ratio of the means, and not the mean of the ratios.
+    const auto linearizedLogs = [](SeedValues times) {
+        const double mean = std::max(estimateMean(times).mean, 1e-9);
+        for (auto& [seed, time] : times) {
+            time = std::log(mean) + time / mean - 1.0;
+        }
+        return times;
+    };
+    // The last argument below is one evaluation interval as a logarithmic ratio. A lead of that or less never wins.
+    constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
+    return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
+                            kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
 }
 
 /// Returns the rivals that the leader has not been shown to beat, the best first.
@@ -225,21 +232,15 @@ private:
 
 }  // namespace
 
-Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
+Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other)
 {
-    // Around the mean m, log(t) is about log(m) + t / m - 1. The mean of these values is exactly log(m), so a paired
-    // t test on them tests the ratio of the means, and not the mean of the ratios.
-    const auto linearizedLogs = [](SeedValues times) {
-        const double mean = std::max(estimateMean(times).mean, 1e-9);
-        for (auto& [seed, time] : times) {
-            time = std::log(mean) + time / mean - 1.0;
-        }
-        return times;
-    };
-    // The last argument below is one evaluation interval as a logarithmic ratio. A lead of that or less never wins.
-    constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
-    return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
-                            kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
+    if (result.ranksByTime) {
+        return logTimeRatio(other, first);
+    }
+    if (result.quality() == Quality::score) {
+        return differenceOverSeeds(first.scores, other.scores, first.testLabels);
+    }
+    return pairedDifference(other.distances, first.distances);
 }
 
 LocalizedText qualityName(const ComparisonResult& result)

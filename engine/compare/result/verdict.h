@@ -25,9 +25,8 @@ struct Verdict {
     bool hasWinner = false;
 };
 
-/// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
-/// seeds.
-Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster);
+/// Returns by how much the variant with the evidence \p first is better than that with \p other, in what ranks them.
+Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other);
 
 /// Returns the name of the quality of \p result, for use within a sentence.
 LocalizedText qualityName(const ComparisonResult& result);

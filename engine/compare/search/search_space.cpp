@@ -49,6 +49,16 @@ std::vector<double> ratesIncluding(const ParameterInfo& rate, double own)
     return rates;
 }
 
+/// Returns the steps after which a run that has not reached the target ends, unless the scenario limits them itself.
+/// Very fast steps cost little, and a thousand of them would be over before the first message has arrived.
+std::uint64_t stepsPerWorker(double stepMs)
+{
+    constexpr double kLeastSteps = 1000.0;
+    constexpr double kMostSteps = 10000.0;
+    constexpr double kLeastMs = 500.0;
+    return std::uint64_t(stepMs > 0.0 ? std::clamp(kLeastMs / stepMs, kLeastSteps, kMostSteps) : kLeastSteps);
+}
+
 void addScaledCopies(std::vector<TunedValues>& settings, const TunedValues& center,
                      std::optional<double> TunedValues::*value, std::initializer_list<double> factors)
 {
@@ -126,7 +136,7 @@ std::optional<SearchLimits> searchLimitsOf(const ComparisonPlan& plan, const Tri
     }
     SearchLimits limits{.cutoffS = run.cutoffS, .runsOn = !run.isTuning};
     if (endsRunsEarly(plan) && own.workload == Workload::training && own.stop.steps == 0 && own.stop.epochs == 0.0) {
-        limits.maxSteps = kSearchStepsPerWorker * std::uint64_t(own.workers.count);
+        limits.maxSteps = stepsPerWorker(own.workers.stepMs) * std::uint64_t(own.workers.count);
     }
     return limits;
 }

@@ -12,10 +12,6 @@
 /// The values and seeds that the search of a variant may try.
 namespace gossip::compare {
 
-/// Unless the scenario limits the steps or epochs itself, a run that has not reached the target ends after this many
-/// steps per worker.
-inline constexpr std::uint64_t kSearchStepsPerWorker = 1000;
-
 struct SearchSpace {
     /// The variant as the scenario has it, where its search begins. A value that it lacks is not searched.
     TunedValues start;

@@ -46,7 +46,7 @@ SettingScore scoreByItself(const SettingRuns& runs, Quality quality)
         const std::optional<double> own = qualityOfRun(*row, quality);
         hasQuality &= own && row->outcome != RunState::failed;
         meanQuality += own.value_or(0.0) / double(runs.size());
-        score.isUsable &= row->messages > 0 || !findProtocol(row->protocol)->exchanges;
+        score.isUsable &= row->messagesDelivered > 0 || !findProtocol(row->protocol)->exchanges;
         score.keptRuns += int(hasKeptTarget(*row));
     }
     if (hasQuality) {

@@ -110,7 +110,7 @@ private:
         }
     }
 
-    /// Returns true if \p setting has only its first run, and that looks better than the same seed of \p best.
+    /// Returns true if \p setting has only its first run, and that looks better than a run of \p best.
     [[nodiscard]] bool looksBetter(const TriedSetting& setting, const TriedSetting& best) const
     {
         if (setting.runs.size() > 1) {
@@ -122,7 +122,12 @@ private:
         const Standings duel = rank({{best.runs.front()}, setting.runs});
         // While the target is out of reach, only a better quality leads toward it.
         const bool bothMiss = hasTarget(m_plan.firstScenario) && !duel.isByTarget;
-        return bothMiss ? !duel.scores[0].qualifies && duel.scores[1].qualifies : duel.order.front() == 1;
+        if (bothMiss) {
+            return !duel.scores[0].qualifies && duel.scores[1].qualifies;
+        }
+        // One lucky run of the best setting must not shut out its neighbors, so they may also beat its slowest.
+        const TrialResult* slowest = std::ranges::max(best.runs, {}, &TrialResult::timeS);
+        return duel.order.front() == 1 || (duel.isByTarget && rank({{slowest}, setting.runs}).order.front() == 1);
     }
 
     [[nodiscard]] static bool hasLearnedNothing(const TriedSetting& setting)

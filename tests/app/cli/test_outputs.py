@@ -241,8 +241,8 @@ class Outputs(unittest.TestCase):
         cli("export", "in/old", "out.xlsx")
         self.assertEqual(read_csv("out.csv"), metrics)
 
-    def check_comparison(self, folder, *options, first_column="Variant"):
-        text = cli("compare", "parts.json", *SHORT, "-o", folder, *options)
+    def check_comparison(self, folder, *options, first_column="Variant", scenario=("parts.json", *SHORT)):
+        text = cli("compare", *scenario, "-o", folder, *options)
         result = cli_json("compare", folder)
         self.assertIn(one_line(result["verdict"]), one_line(text))
         rows, runs, curves = (read_csv(f"{folder}/{name}.csv") for name in ("comparison", "runs", "curves"))
@@ -290,16 +290,19 @@ class Outputs(unittest.TestCase):
             self.assert_shows(row["Traffic to target"], variant["bytes_to_target"])
 
     def test_compare_with_tuning(self):
-        options = "--protocols=gosgd,allreduce", "--seeds=1", "--set=evaluation.goal=0.75", "--tune"
-        printed, variants, _ = self.check_comparison("c", *options, first_column="Protocol")
+        options = "--protocols=gosgd,allreduce", "--seeds=1", "--tune"
+        self.assertIn("too few defects to choose", cli("compare", "parts.json", *options, "-o", "few"))
+        points = "playground", "--set=dataset.points.shape=clusters", "--set=evaluation.goal=0.8"
+        printed, variants, _ = self.check_comparison("c", *options, first_column="Protocol", scenario=points)
         for variant in variants:
-            row = printed[variant["variant"]]
-            self.assertIn(f"learning rate {variant['training.learning_rate']:.4g}", row["Recommended setting"])
-            self.assert_shows(row["Traffic to 75 %"], variant["bytes_to_target"])
+            row = printed.get(variant["variant"]) or printed[variant["variant"] + " as it is"]
+            self.assertIn(f"learning rate {variant['training.learning_rate']:.4g}", row["Setting"])
+            self.assert_shows(row["Traffic"], variant["bytes_to_target"])
         result = cli_json("compare", "c")
         self.assertEqual(len(result["points"]), len(read_csv("c/comparison.csv")))
         self.assertTrue(result["verdict"].startswith(f"Use {result['recommended']}"))
-        self.assertIn("To use it: --set protocol.id=", cli("compare", "c"))
+        command = cli("compare", "c").split("To use it: gossiplab-cli ")[1].splitlines()[0]
+        self.assertIsNotNone(cli_json(*command.split(), "-o", "advised")["time_to_target_s"])
 
     def test_study(self):
         text = cli("study", "in/parts.csv", "--set=stop.steps=100", "-o", "s")

@@ -289,14 +289,19 @@ void TestFairComparison::theAdviceHoldsOnNewSeeds()
 
 void TestFairComparison::theTargetWaitsForTheNextRound()
 {
-    // A round takes 1.5 s, and is tested fifteen times.
-    const QTemporaryDir dir;
-    const Settings settings{"protocol.id=local-sgd", "protocol.tau=50",          "network.latency_ms=1000",
-                            "stop.steps=0",          "stop.seconds=20",          "evaluation.every_s=0.1",
-                            "evaluation.goal=0.7",   "stop.target_accuracy=0.7", "recording.every_s=0.1"};
-    const ComparisonOutcome outcome = *run({.scenario = documentFrom(kDigitRun, settings), .seeds = {1, 2, 3}}, dir);
-    for (const TrialResult& row : outcome.rows) {
-        QVERIFY(row.timeS > row.timeToTargetS.value() + 1.3);
+    // A round takes 1.5 s. It ends at an evaluation in the first case, and mostly at a record without one in the
+    // second.
+    for (const char* interval : {"evaluation.every_s=0.1", "evaluation.every_s=0.7"}) {
+        const QTemporaryDir dir;
+        const Settings settings{"protocol.id=local-sgd", "protocol.tau=50", "network.latency_ms=1000",
+                                "stop.steps=0",          "stop.seconds=20", "stop.target_accuracy=0.7",
+                                "recording.every_s=0.1", interval};
+        const ComparisonOutcome outcome =
+            *run({.scenario = documentFrom(kDigitRun, settings), .seeds = {1, 2, 3}}, dir);
+        for (const TrialResult& row : outcome.rows) {
+            const double heldS = row.timeS - row.timeToTargetS.value();
+            QVERIFY2(heldS > 1.3 && heldS < 2.2, qPrintable(QString::number(heldS)));
+        }
     }
 }
 

@@ -38,6 +38,9 @@ private Q_SLOTS:
     void averagingHasNoLearningRate();
     void theAdviceSaysWhyAndWhatTheRunnerUpTrades();
     void aRunThatEndsBeforeTheLeadersTimeIsUndecided();
+    void aDeadNetworkGetsNoAdvice();
+    void variantsOnAnotherNetworkKeepTheirNumbers();
+    void oneLuckyRunDoesNotEndTheTuning();
     void ifItDoesNotMatterNothingIsTuned();
     void withTooFewDefectsNothingIsRun();
     void theAdviceNamesTheCollectiveAndTheStepTime();
@@ -62,6 +65,7 @@ struct Fate {
     double waitedShare = 0.0;
     double steps = 800.0;  ///< Of all eight workers.
     double stepsUsedUpS = HUGE_VAL;
+    bool deliversNothing = false;
 };
 using World = std::function<Fate(const Trial&)>;
 
@@ -90,6 +94,7 @@ TrialResult rowOf(const ComparisonPlan& plan, std::size_t index, const Fate& fat
     row.stoppedBy = row.timeS == fate.stepsUsedUpS ? StoppedBy::steps : StoppedBy::seconds;
     row.modelParameters = 650;
     row.messages = 1;
+    row.messagesDelivered = fate.deliversNothing ? 0 : 1;
     row.bytesSent = 1e6 * frequencyOf(run) * row.timeS;
     row.waitedShare = fate.waitedShare;
     row.hasLostTarget = fate.losesTarget;
@@ -328,7 +333,7 @@ void TestSearch::qualityIsNeverTradedForTraffic()
     const std::map<std::string, Fate> fates{{"allreduce", {.quality = 0.88}}, {"gosgd", {.quality = 0.86}}};
     QCOMPARE(headlineOf(searchAmong(fates, {"evaluation.goal=0"})),
              "Use All-reduce SGD: its accuracy is 88.0 %, for 99.0 s and 100.0 MB of traffic. The next best, GoSGD, "
-             "ends at 86.0 %.");
+             "ends at 86.0 % (which may be chance).");
     const ComparisonResult missed = searchAmong(fates);
     QVERIFY(headlineOf(missed).startsWith("Nothing keeps 90 % in every run. Use All-reduce SGD"));
     QCOMPARE(rowText(missed, 1), "GoSGD as it is | 86.0 % | not in 100 s | 20.0 MB | 0 %");
@@ -364,13 +369,12 @@ void TestSearch::theAdviceSaysWhyAndWhatTheRunnerUpTrades()
             {{"allreduce", allReduce}, {"gosgd", gossip}},
             {"network.bandwidth_mbps=1", "protocol_overrides.gosgd.probability=0.2", "protocol.id=allreduce"}));
     };
-    QCOMPARE(
-        adviceOn({.timeS = 20.0, .waitedShare = 0.82}, {.timeS = 10.0}),
-        "Use GoSGD: it reaches 90 % in 10.0 s, and sends 2.0 MB. All-reduce SGD spends 82 % of the time waiting for "
-        "the others, against 0 %. All-reduce SGD would be 10 s slower, with 10 times the traffic.");
+    QCOMPARE(adviceOn({.timeS = 20.0, .waitedShare = 0.82}, {.timeS = 10.0}),
+             "Use GoSGD: it reaches 90 % in 10.0 s, and sends 2.0 MB. All-reduce SGD spends 82 % of the time waiting "
+             "for the others, against 0 %. All-reduce SGD would be 10 s slower, with 10 times the traffic.");
     QCOMPARE(adviceOn({.timeS = 10.0, .waitedShare = 0.82, .steps = 128}, {.timeS = 12.5}),
              "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. It waits 82 % of the time, but needs "
-             "only 16 steps, against 100. GoSGD would be 2.5 s slower, for 1/4 of the traffic.");
+             "only 16 steps, against 100 for GoSGD. GoSGD would be 2.5 s slower, for 1/4 of the traffic.");
     QCOMPARE(adviceOn({.timeS = 10.0}, {.timeS = 10.5}),
              "Use GoSGD: it reaches 90 % in 10.5 s, and sends 2.1 MB. It is about as fast as any, and sends the least "
              "of those. All-reduce SGD would be 0.5 s faster, with 4.8 times the traffic.");
@@ -385,10 +389,38 @@ void TestSearch::aRunThatEndsBeforeTheLeadersTimeIsUndecided()
         return searchAmong({{"allreduce", {.timeS = 10.0}}, {"gosgd", {.quality = 0.6, .stepsUsedUpS = endS}}});
     };
     const ComparisonResult early = gossipEndingAt(4.0);
-    QCOMPARE(headlineOf(early), "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. GoSGD is undecided: "
-                                "it had used up its steps after 4.00 s.");
+    QCOMPARE(headlineOf(early), "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. Undecided, because "
+                                "the steps ran out before that time: GoSGD. A higher step limit would tell.");
     QCOMPARE(rowText(early, 1), "GoSGD as it is | 60.0 % | undecided at 4.00 s | 800.0 kB | 0 %");
-    QVERIFY(!headlineOf(gossipEndingAt(11.0)).contains("undecided"));
+    QVERIFY(!headlineOf(gossipEndingAt(11.0)).contains("Undecided"));
+}
+
+void TestSearch::aDeadNetworkGetsNoAdvice()
+{
+    const World dead = [](const Trial&) { return Fate{.quality = 0.46, .deliversNothing = true}; };
+    const ComparisonResult result = InventedComparison(searchOf({"gosgd", "local-sgd"}), dead).result();
+    QVERIFY(headlineOf(result).startsWith("There is no advice"));
+    QVERIFY(settingsOfFinalist(result, -1).empty());
+    QCOMPARE(rowText(result, 0), "GoSGD | 46.0 % | 100 s in all | 20.0 MB | 0 %");
+}
+
+void TestSearch::variantsOnAnotherNetworkKeepTheirNumbers()
+{
+    ComparisonRequest request = searchOf({"allreduce", "sparse-broadcast"});
+    request.vary = {{"network.latency_ms", {"100", "1"}}};
+    const World world = [](const Trial& run) { return Fate{.timeS = 10.0 * double(run.variant + 1)}; };
+    const ComparisonResult result = InventedComparison(request, world).result();
+    QCOMPARE(rowText(result, 2), "All-reduce SGD, Latency 100 ms | 90.0 % | 10.0 s | 10.0 MB | 0 %");
+}
+
+void TestSearch::oneLuckyRunDoesNotEndTheTuning()
+{
+    const World world = [](const Trial& run) {
+        const bool isLucky = run.seed == 9001 && run.tuned.learningRate == 0.1;
+        return Fate{.timeS = isLucky ? 12.0 : 10.0 * penalty(run.tuned.learningRate, 0.8)};
+    };
+    const ComparisonResult result = InventedComparison(searchOf({"allreduce"}), world).result();
+    QCOMPARE(advisedValues(result).learningRate, std::optional(0.8));
 }
 
 void TestSearch::ifItDoesNotMatterNothingIsTuned()

@@ -266,26 +266,23 @@ void TestComparePage::aSelectedPointIsTriedInTheLab()
 {
     Rig rig;
     rig.lab.load(*bundledScenario("playground")
-                      ->with({"clock=live", "dataset.points.shape=clusters", "stop.seconds=4", "evaluation.goal=0.8"}));
+                      ->with({"clock=live", "dataset.points.shape=clusters", "stop.seconds=2", "evaluation.goal=0"}));
     const QSignalSpy switches(rig.page.get(), &ComparePage::labRequested);
     const QSignalSpy loads(rig.page.get(), &ComparePage::experimentRequested);
     user::click(*rig.page, "What should we use?");
     rig.useInLab("local-sgd");
-    QCOMPARE(rig.lab.settings().setField("training.learning_rate", "0.2"), QString());
-    QCOMPARE(rig.lab.settings().setField("protocol.tau", "10"), QString());  // This leaves room for tuning.
-    rig.uncheck({"GoSGD", "Update gossip", "All-reduce SGD"});
+    rig.uncheck({"GoSGD", "Update gossip"});
     QVERIFY(rig.compare());
     QVERIFY(rig.figure().markers.size() > 1);
-    std::set<std::pair<double, double>> settings;
+    std::set<std::string> protocols;
     for (const report::Marker& marker : rig.figure().markers) {
         QTest::mouseClick(&rig.chart(), Qt::LeftButton, {}, rig.chart().itemRect(marker.item).center().toPoint());
         user::click(*rig.page, "Try in the Lab");
         const Scenario& tried = rig.lab.settings().scenario();
-        QCOMPARE(tried.protocol.id, "local-sgd");
         QVERIFY(tried.clock == Clock::live);
-        settings.emplace(tried.protocol.parameters.at("tau"), tried.training.learningRate);
+        protocols.insert(tried.protocol.id);
     }
-    QVERIFY(settings.size() > 1);
+    QCOMPARE(protocols, (std::set<std::string>{"allreduce", "local-sgd"}));
     QCOMPARE(switches.size(), std::ssize(rig.figure().markers));
     QVERIFY(loads.isEmpty());
 
