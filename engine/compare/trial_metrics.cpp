@@ -248,6 +248,8 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     row.stoppedBy = summary.stoppedBy;
     row.validationScore = summary.validationScore;
     row.hasLostTarget = targetOutcomeOf(summary) == TargetOutcome::lost;
+    row.hasOutrunLinks =
+        summary.hasWarning(RunWarning::undelivered) && summary.deliveryObstacle == DeliveryObstacle::delay;
     row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
     for (const RunWarning warning : summary.warnings) {
         // These two are results, which the scores show, and no reasons to doubt a verdict.

@@ -78,6 +78,7 @@ struct TrialResult {
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::vector<LocalizedText> notes;       ///< See shortfallNotes().
     std::uint64_t messagesDelivered = 0;
+    bool hasOutrunLinks = false;  ///< True if most of its messages were still on their way at the end.
     std::uint64_t messagesLost = 0;
     std::string data;  ///< Summary::data
     std::size_t modelParameters = 0;

@@ -8246,10 +8246,6 @@
         <translation>「%3」が%2ステップかかるところを、%1ステップで済みます。</translation>
     </message>
     <message>
-        <source>There is no advice: every setting diverged, or delivered no message.</source>
-        <translation>推奨できる設定はありません。どの設定も、発散したか、メッセージが1つも届きませんでした。</translation>
-    </message>
-    <message>
         <source>%1 The time is that to one point below the best result.</source>
         <translation>%1時間は、最高値の1ポイント下に達するまでの値です。</translation>
     </message>
@@ -8260,6 +8256,10 @@
     <message>
         <source>The next best, %1, ends at %2.</source>
         <translation>次点の「%1」は、最終的に%2です。</translation>
+    </message>
+    <message>
+        <source>There is no advice: every setting diverged, or hardly any of its messages arrived.</source>
+        <translation>推奨できる設定はありません。どの設定も、発散したか、メッセージがほとんど届きませんでした。</translation>
     </message>
 </context>
 <context>

@@ -24,7 +24,7 @@ def compare(cli, comparison, folder):
 def best_points(cli, comparison, folder, seeds=10):
     """Returns each variant's best finalist of `compare --tune`, with the seeds 1 to `seeds`: the fastest, or else the most accurate.
 
-    The tuning may have traded up to a tenth of a protocol's time for less traffic.
+    The search itself recommends less traffic at up to a tenth more time, which would handicap a protocol in a race.
     """
     def rank(point):
         return -point["reached"], point["time_to_target_s"] or 0, -(point["score"] or 0)

@@ -230,7 +230,8 @@ void addAdvice(ComparisonResult& result, const std::vector<SettingRuns>& runs,
     Standings standings = standingsOf(competingRuns, scenario);
     if (!standings.scores[standings.order.front()].isUsable) {
         result.hasWinner = false;
-        result.verdict = {GOSSIP_TEXT("There is no advice: every setting diverged, or delivered no message."), {}};
+        result.verdict = {
+            GOSSIP_TEXT("There is no advice: every setting diverged, or hardly any of its messages arrived."), {}};
         return;
     }
     const auto present = std::size_t(std::ranges::find(competing, advice.present) - competing.begin());

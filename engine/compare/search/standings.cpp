@@ -46,7 +46,8 @@ SettingScore scoreByItself(const SettingRuns& runs, Quality quality)
         const std::optional<double> own = qualityOfRun(*row, quality);
         hasQuality &= own && row->outcome != RunState::failed;
         meanQuality += own.value_or(0.0) / double(runs.size());
-        score.isUsable &= row->messagesDelivered > 0 || !findProtocol(row->protocol)->exchanges;
+        const bool hasExchanged = row->messagesDelivered > 0 && !row->hasOutrunLinks;
+        score.isUsable &= hasExchanged || !findProtocol(row->protocol)->exchanges;
         score.keptRuns += int(hasKeptTarget(*row));
     }
     if (hasQuality) {
@@ -165,7 +166,7 @@ Standings standingsOf(const std::vector<SettingRuns>& settings, const Scenario& 
     }
     const double bestS = scores[standings.order.front()].timeS;
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        const bool couldQualify = scores[i].isUsable && !scores[i].qualifies;
+        const bool couldQualify = scores[i].quality && !scores[i].qualifies;
         scores[i].isUndecided = couldQualify && ranOutOfStepsBefore(bestS, settings[i], standings.isByTarget);
     }
     return standings;

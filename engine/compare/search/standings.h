@@ -19,7 +19,7 @@ using SettingRuns = std::vector<const TrialResult*>;
 
 /// The means over the runs of one setting.
 struct SettingScore {
-    /// False if a run diverged, or delivered no message although its protocol should. Such a setting comes last.
+    /// False if a run diverged, or its protocol exchanges and hardly any message arrived. Such a setting comes last.
     bool isUsable = true;
     /// True if it keeps the target or, if no setting does, ends within one point of the best.
     bool qualifies = false;

@@ -5,7 +5,7 @@
 //   2. Try each neighbor of the best setting with one seed, and give the other two to one that looks better. Repeat
 //   this
 //      until no neighbor is better.
-//   3. Give the best setting its result runs. If they do not keep the target, the next best takes its place.
+//   3. Give result runs to the best and the fastest setting. If the best does not keep the target, the next follows.
 #include "engine/compare/search/variant_search.h"
 
 #include "engine/compare/plan/planning.h"
@@ -13,6 +13,7 @@
 #include "engine/compare/search/search_space.h"
 
 #include <algorithm>
+#include <cmath>
 #include <span>
 #include <utility>
 
@@ -152,8 +153,14 @@ private:
     void measureFinalists()
     {
         std::vector<TunedValues> wanted = tunedFinalists();
-        if (m_variant == defaultVariantOf(m_plan) && std::ranges::count(wanted, m_space.start) == 0) {
-            wanted.push_back(m_space.start);
+        const auto add = [&wanted](const TunedValues& values) {
+            if (std::ranges::count(wanted, values) == 0) {
+                wanted.push_back(values);
+            }
+        };
+        add(fastestContender());  // Three seeds are too few to give up speed for traffic.
+        if (m_variant == defaultVariantOf(m_plan)) {
+            add(m_space.start);
         }
         for (const TunedValues& values : wanted) {
             addMissingResultRuns(values);
@@ -161,6 +168,16 @@ private:
         if (m_step.runs.empty()) {
             m_step.recommended = ranked(m_finalists).front().values;
         }
+    }
+
+    /// Returns the fastest of the contenders that qualify, or else the best one.
+    [[nodiscard]] TunedValues fastestContender() const
+    {
+        const std::vector<TriedSetting> settings = contenders();
+        const std::vector<SettingScore> scores = rank(runsOf(settings)).scores;
+        const auto fastest = std::ranges::min_element(
+            scores, {}, [](const SettingScore& score) { return score.qualifies ? score.timeS : HUGE_VAL; });
+        return settings[std::size_t(fastest - scores.begin())].values;
     }
 
     /// Returns the best setting, and a further one for each whose result runs have not kept the target.

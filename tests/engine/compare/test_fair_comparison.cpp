@@ -95,6 +95,7 @@ private Q_SLOTS:
     void theAdviceHoldsOnNewSeeds_data();
     void theAdviceHoldsOnNewSeeds();
     void theTargetWaitsForTheNextRound();
+    void linksThatCarryNextToNothingGetNoAdvice();
     void seedsCanBeAdded();
 };
 
@@ -303,6 +304,16 @@ void TestFairComparison::theTargetWaitsForTheNextRound()
             QVERIFY2(heldS > 1.3 && heldS < 2.2, qPrintable(QString::number(heldS)));
         }
     }
+}
+
+void TestFairComparison::linksThatCarryNextToNothingGetNoAdvice()
+{
+    const Settings settings{"stop.steps=0", "stop.seconds=2", "network.bandwidth_mbps=0.001", "evaluation.goal=0.8"};
+    const ComparisonResult result = compared({.scenario = documentFrom(kDigitRun, settings),
+                                              .protocols = {"gosgd", "update-gossip"},
+                                              .seeds = {1},
+                                              .tunes = true});
+    QVERIFY2(!result.advice, result.verdict.str().c_str());
 }
 
 void TestFairComparison::seedsCanBeAdded()

@@ -254,6 +254,7 @@ void TestSearch::trafficBreaksOnlyTies()
     QCOMPARE(rowText(result, 1), "GoSGD as it is | 90.0 % | 16.7 s | 3.3 MB | 0 %");
     const report::LineFigure chart = chartOf(result);
     QCOMPARE(chart.markers.size(), std::size_t(2));
+    QCOMPARE(result.finalists.at(1).timeToTargetS->mean, 10.0);  // The fastest setting has had its chance.
     for (const report::Marker& marker : chart.markers) {
         QCOMPARE(marker.isRinged, settingsOfFinalist(result, marker.item).at(1) == "protocol.probability=0.1");
     }
