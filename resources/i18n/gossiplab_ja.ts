@@ -8651,8 +8651,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>推奨の設定、またはグラフで選んだ点の設定をラボに反映します。</translation>
     </message>
     <message>
-        <source>That is a slowed pace; “My network…” measures the real one.</source>
-        <translation>これはスロー用の値です。実際の値は「自社の回線…」で測定できます。</translation>
+        <source>“My network…” measures the real step time.</source>
+        <translation>実際のステップ時間は「自社の回線…」で測定できます。</translation>
     </message>
 </context>
 <context>

@@ -299,15 +299,15 @@ void ComparePage::showResult(const ComparisonResult& result)
     m_headline->setBlocks(std::move(headline));
 
     const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result);
-    QStringList small = {conditionsOf(result)};
+    QStringList smallPrint = {conditionsOf(result)};
     if (assumptions) {
-        small.prepend(engineText(*assumptions));
+        smallPrint.prepend(engineText(*assumptions));
         const double labStepMs = m_lab.settings().scenario().workers.stepMs;
         if (m_lab.settings().hasAssumedStepTime() && labStepMs == result.plan.firstScenario.workers.stepMs) {
-            small.front() += u' ' + tr("That is a slowed pace; “My network…” measures the real one.");
+            smallPrint.front() += u' ' + tr("“My network…” measures the real step time.");
         }
     }
-    m_assumptions->setText(small.join(u'\n'));
+    m_assumptions->setText(smallPrint.join(u'\n'));
     m_largerModel->setVisible(assumptions.has_value());
 
     report::Blocks blocks = report::comparisonOverview(result);

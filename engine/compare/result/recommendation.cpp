@@ -164,8 +164,12 @@ private:
     /// Marks \p statement if the difference from \p rival, in what ranks the variants, is not significant.
     [[nodiscard]] LocalizedText markedIfChance(const LocalizedText& statement, std::size_t rival) const
     {
-        const auto evidenceOf = [this](std::size_t place) { return m_evidence[m_advice.finalists[place]]; };
-        if (leadOver(m_result, evidenceOf(0), evidenceOf(rival)).isSignificant) {
+        const VariantEvidence& advised = m_evidence[m_advice.finalists.front()];
+        const VariantEvidence& other = m_evidence[m_advice.finalists[rival]];
+        // The predictions of the scenario as it is may be damaged, even if those of all variants are sound.
+        const bool canBeTested = m_result.qualityOf(finalist(0)) && m_result.qualityOf(finalist(rival)) &&
+                                 advised.testLabels == other.testLabels;
+        if (canBeTested && leadOver(m_result, advised, other).isSignificant) {
             return statement;
         }
         return {GOSSIP_TEXT("%1 (which may be chance)"), {statement}};
@@ -238,7 +242,8 @@ void addAdvice(ComparisonResult& result, const std::vector<SettingRuns>& runs,
     const bool keepsDefault =
         result.ranking.size() > 1 && present < competing.size() && isChoiceImmaterial(standings, present, scenario);
     if (keepsDefault) {
-        std::ranges::stable_partition(standings.order, [present](std::size_t index) { return index == present; });
+        std::erase(standings.order, present);
+        standings.order.insert(standings.order.begin(), present);
     }
     for (const std::size_t index : standings.order) {
         advice.finalists.push_back(competing[index]);

@@ -42,6 +42,7 @@ struct Standings {
     std::optional<double> level;
 };
 
+/// Returns true if \p scenario trains, and has a target accuracy.
 bool hasTarget(const Scenario& scenario);
 
 /// \param settings  There must be at least one. Of equal settings, the earlier one is the better.

@@ -2,9 +2,8 @@
 // The search of a variant goes through these stages. It keeps no state, and finds its stage from the runs so far.
 //
 //   1. Run the variant as it is, with three tuning seeds.
-//   2. Try each neighbor of the best setting with one seed, and give the other two to one that looks better. Repeat
-//   this
-//      until no neighbor is better.
+//   2. Try each neighbor of the best setting with one seed, and give the other two to one that looks better.
+//      Repeat this until no neighbor is better.
 //   3. Give result runs to the best and the fastest setting. If the best does not keep the target, the next follows.
 #include "engine/compare/search/variant_search.h"
 

@@ -291,7 +291,7 @@ void TestComparePage::aSelectedPointIsTriedInTheLab()
     user::click(*rig.page, "Try in the Lab");
     QCOMPARE(loads.size(), 1);
 
-    QVERIFY(user::visibleText(*rig.page).contains("for a training step. That is a slowed pace"));
+    QVERIFY(user::visibleText(*rig.page).contains("for a training step. “My network…” measures"));
     user::click(*rig.page, "What if the model were larger?");
     QVERIFY(user::control<QLineEdit>(*rig.page, "Step time of that model").isVisible());
 }

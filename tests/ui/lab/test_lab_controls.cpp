@@ -6,6 +6,7 @@
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/settings/network_dialog.h"
 
@@ -183,6 +184,14 @@ private Q_SLOTS:
         QVERIFY(measuredMs > 0.0 && measuredMs < 5000.0);
         QCOMPARE(stepMsAfterApply("700"), 700.0);
         QCOMPARE(stepMsAfterApply(), 700.0);
+
+        // On the simulated clock, only the user's own file has a step time to keep.
+        lab.load(*bundledScenario("lab-slow-pc"));
+        QVERIFY(lab.settings().hasAssumedStepTime());
+        lab.load(*bundledScenario("lab-slow-pc")->with({"name=mine"}));
+        QVERIFY(!lab.settings().hasAssumedStepTime());
+        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "clock=simulated"}));
+        QVERIFY(lab.settings().hasAssumedStepTime());
     }
 };
 

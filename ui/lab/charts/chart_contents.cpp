@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <ranges>
 #include <utility>
 
 namespace gossip::ui {
@@ -320,7 +319,8 @@ void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) co
 void ChartContents::addLatestModels(report::LineFigure& figure) const
 {
     QString name = tr("latest models");
-    for (const LabRunPtr& run : m_drawn | std::views::reverse) {
+    const std::vector<LabRunPtr> selectedFirst(m_drawn.rbegin(), m_drawn.rend());
+    for (const LabRunPtr& run : selectedFirst) {
         if (!run->curves().latestScore.isEmpty()) {
             add(figure, *run, run->curves().latestScore, dashedCurveStyle(run->color, std::exchange(name, {})));
         }

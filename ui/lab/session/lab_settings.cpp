@@ -5,8 +5,10 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
+#include "engine/scenario/scenario_validation.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_data.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_pcs.h"
@@ -259,8 +261,10 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
 bool LabSettings::hasAssumedStepTime() const
 {
     const Scenario& loaded = experiment().scenario();
-    const bool isSlowedForViewing = loaded.clock == Clock::live && scenario().workers.stepMs == loaded.workers.stepMs;
-    return scenario().workload == Workload::training && (isSlowedForViewing || scenario().workers.stepMs == 0.0);
+    const bool isDefault = loaded.workers.stepMs == gossip::scenario::defaultStepMs(Clock::simulated);
+    const bool isOurs = loaded.clock == Clock::live || isLabExample(loaded) || isDefault;
+    const double stepMs = scenario().workers.stepMs;
+    return scenario().workload == Workload::training && (stepMs == 0.0 || (isOurs && stepMs == loaded.workers.stepMs));
 }
 
 std::string LabSettings::rivalProtocol() const

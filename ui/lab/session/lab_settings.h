@@ -44,7 +44,7 @@ public:
     QString setField(const std::string& path, const std::string& json);
     /// Like setField(), for all keys that describe \p network. On failure, none of them changes.
     QString setNetwork(const MeasuredNetwork& network);
-    /// Returns true if the step time is not the user's: it is the experiment's slowed pace, or there is none.
+    /// Returns true if the step time is not the user's: it is a slowed pace, an example's, the default, or none.
     [[nodiscard]] bool hasAssumedStepTime() const;
 
     /// Returns a recipe for each of the data that can be chosen; see lab_data.h. That of the experiment's own data is
