@@ -5,6 +5,7 @@
 #include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace gossip::compare {
@@ -161,8 +162,8 @@ private:
         if (!isKnown(m_leader) || !isKnown(rival)) {
             return std::nullopt;
         }
-        const auto [lightest, heaviest] =
-            std::ranges::minmax({m_leader, rival}, {}, [&](std::size_t index) { return trafficOf(index)->mean; });
+        const auto [lightest, heaviest] = std::ranges::minmax(
+            std::array{m_leader, rival}, {}, [&](std::size_t index) { return trafficOf(index)->mean; });
         const Estimate least = *trafficOf(lightest);
         const Estimate most = *trafficOf(heaviest);
         const bool couldBeChance = least.interval && most.interval && least.interval->high >= most.interval->low;
