@@ -12,7 +12,8 @@ namespace gossip::compare {
 
 namespace {
 
-/// Returns true if the first round, which has tried each variant as it is, shows that the choice does not matter.
+/// Returns true if the first round, which has tried each variant as it is, shows that the choice does not matter,
+/// and that the target comes too soon for tuning to save any time worth having.
 bool isTuningPointless(const ComparisonPlan& plan, const std::vector<TrialResult>& rows)
 {
     if (rows.empty()) {
@@ -22,7 +23,10 @@ bool isTuningPointless(const ComparisonPlan& plan, const std::vector<TrialResult
     for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
         untuned.push_back(triedSettings(plan, variant, rows, true).front().runs);
     }
-    return isChoiceImmaterial(standingsOf(untuned, plan.firstScenario), defaultVariantOf(plan), plan.firstScenario);
+    const Standings standings = standingsOf(untuned, plan.firstScenario);
+    const std::size_t present = defaultVariantOf(plan);
+    const bool isQuick = standings.isByTarget && standings.scores[present].timeS <= kImmaterialS;
+    return isQuick && isChoiceImmaterial(standings, present, plan.firstScenario);
 }
 
 bool isTargetReachable(const ComparisonPlan& plan, const std::vector<TrialResult>& rows)

@@ -174,7 +174,6 @@ Standings standingsOf(const std::vector<SettingRuns>& settings, const Scenario& 
 
 bool isChoiceImmaterial(const Standings& standings, std::size_t present, const Scenario& scenario)
 {
-    constexpr double kImmaterialS = 1.0;
     const std::vector<SettingScore>& scores = standings.scores;
     if (scores.size() < 2 || hasTarget(scenario) != standings.isByTarget ||
         !std::ranges::all_of(scores, &SettingScore::qualifies)) {

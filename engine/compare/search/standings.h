@@ -13,6 +13,8 @@ namespace gossip::compare {
 
 /// Times, and distances that stand in place of a score, are as good as the best up to this factor.
 inline constexpr double kTieFactor = 1.1;
+/// Nobody would change a protocol to save this much time.
+inline constexpr double kImmaterialS = 1.0;
 
 /// The ended runs of one setting. There must be at least one.
 using SettingRuns = std::vector<const TrialResult*>;

@@ -435,6 +435,11 @@ void TestSearch::ifItDoesNotMatterNothingIsTuned()
     QCOMPARE(advisedValues(search.result()).exchangeRate, std::optional(0.2));
     QCOMPARE(search.outcome.rows.size(), std::size_t(2 * (3 + 3)));
 
+    // Protocols that are equally slow as they are may still gain from tuning.
+    const World untuned = [](const Trial& run) { return Fate{.timeS = 10.0 * penalty(run.tuned.learningRate, 0.8)}; };
+    const ComparisonResult tuned = InventedComparison(searchOf({"allreduce", "gosgd"}), untuned).result();
+    QCOMPARE(advisedValues(tuned).learningRate, std::optional(0.8));
+
     // It matters as soon as one of them falls short, or if a slow link notices the traffic.
     QVERIFY(headlineOf(searchAmong({{"allreduce", {}}, {"gosgd", {.timeS = 0.5}}})).startsWith("Use GoSGD"));
     const std::map<std::string, Fate> equal{{"gosgd", {.timeS = 50.0}}, {"local-sgd", {.timeS = 50.0}}};
