@@ -31,11 +31,20 @@ Result<void> writeFileIn(const std::string& folder, const std::string& name, con
     return platform::writeFileAtomically((fs::path(folder) / name).string(), text);
 }
 
+std::optional<Json> storedPlan(const std::string& folder)
+{
+    const Result<Json> stored = parseStrictJson(readDocumentIn(folder, kPlanFile).value_or(""));
+    if (!stored || !stored->contains("experiment")) {
+        return std::nullopt;
+    }
+    return std::optional<Json>(std::in_place, *stored);
+}
+
 /// Returns true if \p folder has a stored plan that lacks \p key.
 bool hasPlanWithout(const char* key, const std::string& folder)
 {
-    const Result<Json> stored = parseStrictJson(readDocumentIn(folder, kPlanFile).value_or(""));
-    return stored && stored->contains("experiment") && !stored->contains(key);
+    const std::optional<Json> plan = storedPlan(folder);
+    return plan && !plan->contains(key);
 }
 
 /// Returns true if \p plan, which \p folder holds, is a search by the rules of version 3.
@@ -58,16 +67,10 @@ std::string trialFolder(const std::string& folder, const Trial& run)
 
 Result<void> compare::checkCanContinue(const std::string& folder)
 {
-    if (hasPlanWithout(kNetworkModelKey, folder)) {
-        return error(
-            GOSSIP_TEXT("%1 holds a comparison of version 3.0, which simulated the network differently. It can "
-                        "be viewed and exported, but not continued; start it again in another folder."),
-            {folder});
-    }
-    const Result<ComparisonPlan> plan = readPlan(folder);
-    if (plan && isEarlierSearch(*plan, folder)) {
-        return error(GOSSIP_TEXT("%1 holds a search of version 3.1, which had other rules. It can be viewed and "
-                                 "exported, but not continued; start it again in another folder."),
+    const std::optional<Json> plan = storedPlan(folder);
+    if (plan && plan->value(kNetworkModelKey, Json()) != kNetworkModel) {
+        return error(GOSSIP_TEXT("%1 is from an earlier version, which counted the traffic differently. It can be "
+                                 "viewed and exported, but not continued; start it again in another folder."),
                      {folder});
     }
     return {};

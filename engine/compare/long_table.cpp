@@ -18,13 +18,16 @@ Result<void> writeLongTable(const std::string& path, std::vector<std::string> la
         // A table that the user has deleted has no rows, and a last line without its ending is still being written.
         const std::string rows = platform::readFile(run.folder + '/' + table, kMaxTableBytes).value_or("");
         std::size_t start = rows.find('\n') + 1;  // The first line is the header.
+        // The table of an earlier version lacks the last columns.
+        const auto storedColumns = std::size_t(std::ranges::count(std::string_view(rows).substr(0, start), ',')) + 1;
+        const std::size_t missingColumns = columns.size() - std::min(columns.size(), storedColumns);
         for (std::size_t end = rows.find('\n', start); end != std::string::npos; end = rows.find('\n', start)) {
             const std::string_view line = std::string_view(rows).substr(start, end + 1 - start);
             text.append(run.labels).append(1, ',');
             if (run.labelOfLine) {
                 text.append(run.labelOfLine(line)).append(1, ',');
             }
-            text.append(line);
+            text.append(line.substr(0, line.size() - 1)).append(missingColumns, ',').append(1, '\n');
             start = end + 1;
         }
     }

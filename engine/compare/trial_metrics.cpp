@@ -228,6 +228,7 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     row.messagesDelivered = last.messagesDelivered;
     row.messagesLost = last.messagesLost;
     row.bytesSent = double(summary.totalBytes());
+    row.payloadBytes = last.payloadBytes;
     row.waitedS = file.meanWaitedS;
     row.waitedShare = shareOfTime(file.meanWaitedS, last.timeS);
     row.timeToTargetS = summary.timeToTargetS;

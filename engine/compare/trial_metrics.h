@@ -49,7 +49,8 @@ inline constexpr std::array kMetricColumns = {
     MetricColumn{"bottleneck_share", columnValue<&TrialResult::bottleneckShare>},
     MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestReplicaBytes>},
     MetricColumn{"train_loss", columnValue<&TrialResult::trainLoss>},
-    MetricColumn{"test_loss", columnValue<&TrialResult::testLoss>}};
+    MetricColumn{"test_loss", columnValue<&TrialResult::testLoss>},
+    MetricColumn{"payload_bytes", columnValue<&TrialResult::payloadBytes>}};
 
 /// Returns a row that has no measurements yet.
 TrialResult emptyRow(const ComparisonPlan& plan, std::size_t run, TrialResult::State state);

@@ -49,8 +49,9 @@ struct TrialResult {
     std::uint64_t steps = 0;
     std::uint64_t messages = 0;
     std::optional<double> bytesSent;
-    std::optional<double> waitedS;      ///< Time spent waiting for others, averaged over the workers.
-    std::optional<double> waitedShare;  ///< The same as a fraction of the training time.
+    std::optional<double> payloadBytes;  ///< See MetricsRow::payloadBytes.
+    std::optional<double> waitedS;       ///< Time spent waiting for others, averaged over the workers.
+    std::optional<double> waitedShare;   ///< The same as a fraction of the training time.
     /// These four are set once a later evaluation has confirmed the target. Time and bytes are counted like `timeS`.
     std::optional<double> timeToTargetS;
     std::optional<double> bytesToTarget;

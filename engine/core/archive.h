@@ -23,7 +23,7 @@ namespace gossip {
 struct HeaderType;
 
 /// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
-/// changes other than by a new Archive::optionalSection().
+/// changes, except in checkpoints and messages, which have versions of their own.
 inline constexpr std::uint32_t kStateVersion = 26;
 
 /// Upper bound on any time in a run, in seconds.
@@ -132,7 +132,7 @@ public:
     /// Starts a named section. Loading checks the name and uses it in error messages.
     void section(std::string_view name);
     /// Starts a section that older files of the same version lack. Returns false, and reads nothing, if the input does
-    /// not continue with it. Its fields then keep their initial values.
+    /// not continue with it.
     [[nodiscard]] bool optionalSection(std::string_view name);
     /// Makes loading fail unless \p condition holds. Use it for values that are possible alone but not together.
     void require(bool condition);

@@ -111,7 +111,7 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         if (!pushesWithFixedProbability(scenario.protocol)) {
             return values;
         }
-        // These are the formulas of lessons 3 and 4. The second neglects headers, which are small only beside a model.
+        // These are the formulas of lessons 3 and 4.
         if (scenario.workload != Workload::training) {
             // Push-sum conserves the weighted sum, so the values converge to the true mean.
             values[lessons::kMeanError] = 0.0;

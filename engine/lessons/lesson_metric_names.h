@@ -12,7 +12,7 @@ inline constexpr const char* kDifferencesLeft = "differences_left";
 inline constexpr const char* kMeanError = "mean_error";
 inline constexpr const char* kTimeToTarget = "time_to_target";  ///< Seconds until the target accuracy was reached.
 inline constexpr const char* kStepsDone = "steps_done";  ///< Steps made, relative to workers that never wait or fail.
-/// Bytes sent, relative to all-reduce for the same steps.
+/// The payload, relative to all-reduce for the same steps.
 inline constexpr const char* kTrafficShare = "traffic_share";
 inline constexpr const char* kProbability = "probability";  ///< The mean of the workers' current gossip probabilities.
 

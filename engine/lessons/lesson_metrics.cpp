@@ -135,9 +135,8 @@ LessonMetrics lessonTimeSeriesAt(const Scenario& scenario, const MetricsRow& fir
     addIfMeasured(values, lessons::kMeanError, meanError(first, record));
     addIfMeasured(values, lessons::kProbability, meanOfWorkers(record, &WorkerRow::probability));
     addIfMeasured(values, lessons::kStepsDone, stepsDone(scenario, now));
-    addIfMeasured(
-        values, lessons::kTrafficShare,
-        ratio(double(now.bytesSent), allReduceBytes(scenario, scenario.workers.count, modelBytes, now.steps)));
+    addIfMeasured(values, lessons::kTrafficShare,
+                  ratio(now.payloadBytes, allReducePayloadBytes(scenario, modelBytes, now.steps)));
     return values;
 }
 

@@ -37,7 +37,7 @@ std::optional<Axis> lessonTimeSeriesAxis(const std::string& metric)
         {lessons::kMeanError, {.title = {GOSSIP_TEXT("Error of the workers’ mean [%]"), {}}}},
         {lessons::kProbability, {.title = {GOSSIP_TEXT("Mean gossip probability p [%]"), {}}}},
         {lessons::kStepsDone, {.title = {GOSSIP_TEXT("Share of all possible steps [%]"), {}}}},
-        {lessons::kTrafficShare, {.title = {GOSSIP_TEXT("Traffic relative to all-reduce [%]"), {}}}}};
+        {lessons::kTrafficShare, {.title = {GOSSIP_TEXT("Payload relative to all-reduce [%]"), {}}}}};
     if (!axes.contains(metric)) {
         return std::nullopt;
     }

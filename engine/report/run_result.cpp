@@ -151,9 +151,14 @@ LocalizedText dataSentNote(const Scenario& scenario, const Summary& summary)
     const double modelBytes = double(sizeof(float) * summary.modelParameters);
     double allReduce = 0.0;
     if (modelBytes > 0.0) {
-        allReduce = allReduceBytes(scenario, scenario.workers.count, modelBytes, last.steps);
+        allReduce = allReduceTrafficBytes(scenario, modelBytes, last);
     }
-    const bool hasRatio = scenario.workload == Workload::training && last.bytesSent > 0 && allReduce > 0.0;
+    const bool isAllReduce = scenario.protocol.id == "allreduce";
+    // On real PCs, the messages that stay on a PC are no traffic, which the estimate does not know.
+    const bool sharesPcs =
+        scenario.clock == Clock::distributed && std::ssize(scenario.nodes.hosts) < scenario.workers.count;
+    const bool hasRatio = scenario.workload == Workload::training && last.messagesSent > 0 && allReduce > 0.0 &&
+                          !isAllReduce && !sharesPcs;
     // Messages that a partition prevents are not a saving.
     if (!hasRatio || !summary.final.averagedModelAttainable) {
         return {};
@@ -177,6 +182,10 @@ void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetri
     const MetricsRow& last = summary.final.metrics;
     metrics.key.push_back(
         namedValue(GOSSIP_TEXT("Data sent"), localizedBytes(double(last.bytesSent)), dataSentNote(scenario, summary)));
+    if (summary.monitoringBytes) {
+        metrics.key.push_back(namedValue(GOSSIP_TEXT("Monitoring"), localizedBytes(double(*summary.monitoringBytes)),
+                                         {GOSSIP_TEXT("for the charts, in addition to the data sent"), {}}));
+    }
     metrics.key.push_back(namedValue(GOSSIP_TEXT("Time"), {GOSSIP_TEXT("%1 s"), {formatElapsedSeconds(last.timeS)}},
                                      {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : "", {}}));
     if (last.messagesSent > 0) {

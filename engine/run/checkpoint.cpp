@@ -21,6 +21,10 @@ namespace gossip {
 
 namespace {
 
+/// It follows the header, and must change whenever the fields after it do. Raising kStateVersion instead would also
+/// make the results of saved studies unreadable.
+constexpr std::string_view kFormatSection = "checkpoint of version 4";
+
 namespace fs = std::filesystem;
 
 constexpr double kFirstCheckpointS = 2.0;
@@ -141,6 +145,7 @@ std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
                             .initial = m_setup.initial};
     Archive archive = Archive::forSaving(m_expectedBytes);
     archive(header);
+    archive.section(kFormatSection);
     save(archive);
     std::string state = archive.finish();
     m_expectedBytes = state.size() + state.size() / 16;  // The next state may be a little larger.
@@ -192,6 +197,11 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
     std::unique_ptr<Checkpoint> checkpoint(new Checkpoint(folder, std::move(bytes)));
     if (checkpoint->m_archive.failed()) {
         return checkpoint->finishReading().error();
+    }
+    if (!checkpoint->m_archive.optionalSection(kFormatSection)) {
+        return error(GOSSIP_TEXT("%1 is from an earlier version, which counted the traffic differently. It can be "
+                                 "viewed and exported, but not continued; start it again in another folder."),
+                     {folder});
     }
     return checkpoint;
 }

@@ -91,16 +91,12 @@ void LastCompleteModel::serialize(Archive& archive, std::size_t flatSize)
         return;
     }
     const int stillConnected = first.connected - lostWorkers;
-    if (archive.optionalSection("models after losses")) {
-        auto count = int(m_periods.size());
-        archive.bounded(count, 2, lostWorkers + 1);
-        m_periods.resize(std::size_t(std::max(count, 2)));  // The count is 0 if loading has failed.
-        for (std::size_t i = 1; i < m_periods.size(); ++i) {
-            archive.bounded(m_periods[i].connected, stillConnected, m_periods[i - 1].connected - 1);
-            serializeModel(m_periods[i]);
-        }
-    } else {
-        m_periods.push_back({.connected = stillConnected});
+    auto count = int(m_periods.size());
+    archive.bounded(count, 2, lostWorkers + 1);
+    m_periods.resize(std::size_t(std::max(count, 2)));  // The count is 0 if loading has failed.
+    for (std::size_t i = 1; i < m_periods.size(); ++i) {
+        archive.bounded(m_periods[i].connected, stillConnected, m_periods[i - 1].connected - 1);
+        serializeModel(m_periods[i]);
     }
 }
 

@@ -653,9 +653,8 @@ void Recorder::serialize(Archive& archive)
         const Lock lock(m_bestMutex);
         m_best = kept ? std::make_shared<const BestModel>(std::move(*kept)) : nullptr;
     }
-    if (archive.optionalSection("last complete model")) {
-        m_lastComplete.serialize(archive, m_group.work().flatSize());
-    }
+    archive.section("last complete model");
+    m_lastComplete.serialize(archive, m_group.work().flatSize());
 }
 
 }  // namespace gossip

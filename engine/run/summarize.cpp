@@ -160,6 +160,7 @@ void setOutcome(const RunSetup& setup, const History& history, const FinalModels
 
 void addCommunication(const RunSetup& setup, const History& history, Summary& summary)
 {
+    summary.monitoringBytes = history.monitoringBytes;
     summary.exchanges = history.exchanges;
     summary.bytesByReplica = history.bytesByReplica;
     summary.busySByReplica = history.busySByReplica;
@@ -173,7 +174,8 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
     summary.sumWeightWaiting = history.sumWeightWaiting;
     const ExpectedTraffic step = expectedTraffic(setup.scenario, summary.modelParameters);
     summary.expectedMessages = step.messages * double(summary.final.metrics.steps);
-    summary.expectedBytes = step.bytes * double(summary.final.metrics.steps);
+    summary.expectedBytes = step.trafficBytes(setup.scenario.network) * double(summary.final.metrics.steps) +
+                            heartbeatBytesPerS(setup.scenario) * summary.final.metrics.timeS;
 }
 
 /// Computes the communication that the run needs besides the protocol's messages.

@@ -36,6 +36,7 @@ struct History {
     bool needsAveraging = false;  ///< False if the workers train alone, or a server holds the output model.
 
     NetworkSpec network;  ///< As the faults had left it at the end.
+    std::optional<std::uint64_t> monitoringBytes;
     std::vector<ExchangeRow> exchanges;
     std::vector<std::uint64_t> bytesByReplica;
     std::vector<double> busySByReplica;

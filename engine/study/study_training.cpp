@@ -2,6 +2,7 @@
 #include "engine/study/study_training.h"
 
 #include "engine/core/spec/worker_sites.h"
+#include "engine/exchange/network/link_traffic.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/run/run.h"
@@ -301,7 +302,7 @@ double poolingBytes(std::size_t bytesOfSum, std::size_t sites)
     if (sites <= 1) {
         return 0.0;
     }
-    return 2.0 * double(sites * bytesOfSum);
+    return 2.0 * double(sites) * messageTrafficBytes(double(bytesOfSum));
 }
 
 Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,

@@ -47,7 +47,7 @@ double poolingBytes(std::size_t bytesOfSum, std::size_t sites);
 
 struct TrainedArm {
     TrainedModel model;
-    double bytesSent = 0.0;  ///< Including the final averaging.
+    double bytesSent = 0.0;  ///< See Summary::totalBytes().
 };
 
 /// Runs \p scenario to its end, and blocks meanwhile. Fails if the training diverges or \p shouldContinue returns

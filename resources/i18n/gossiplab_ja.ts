@@ -4352,10 +4352,6 @@
         <translation>各PCのモデルでの「%1」の再現率</translation>
     </message>
     <message>
-        <source>Time between two evaluations of the models on the test set. 0 fits it to the length of the run, and on the live clock keeps the evaluations within 8 % of the processor time.</source>
-        <translation>テストデータでモデルを評価する間隔です。0の場合は実行の長さに合わせ、実時間では評価に使うCPU時間を8%以内に抑えます。</translation>
-    </message>
-    <message>
         <source>Number of test samples on which the models are evaluated during the run. 0 uses all, as the final evaluation does.</source>
         <translation>実行中の評価に使うテストデータの件数です。0の場合は、最後の評価と同じくすべて使います。</translation>
     </message>
@@ -6184,10 +6180,6 @@
         <translation>ステップの進捗率 [%]</translation>
     </message>
     <message>
-        <source>Traffic relative to all-reduce [%]</source>
-        <translation>All-reduce比の通信量 [%]</translation>
-    </message>
-    <message>
         <source>Rule</source>
         <translation>ルール</translation>
     </message>
@@ -7420,10 +7412,6 @@
         <translation>学習するPCの台数です。通常は各拠点に1台です。</translation>
     </message>
     <message>
-        <source>%1 holds a comparison of version 3.0, which simulated the network differently. It can be viewed and exported, but not continued; start it again in another folder.</source>
-        <translation>%1には、ネットワークのシミュレーション方法が異なるバージョン3.0の比較があります。表示と出力はできますが、再開はできません。別のフォルダーで最初から実行してください。</translation>
-    </message>
-    <message>
         <source>With network.model_mb, nothing can be tuned or matched in traffic, because accuracy does not carry over to another model. Vary the exchange rate instead.</source>
         <translation>正解率は別のモデルには当てはまらないため、network.model_mbを指定すると、設定の調整や通信量をそろえた比較はできません。代わりに通信頻度を変えて比較してください。</translation>
     </message>
@@ -8074,10 +8062,6 @@
         <translation>お使いのPCで学習1ステップにかかる時間です。実行時間もこれに合わせて変わります。</translation>
     </message>
     <message>
-        <source>%1 holds a search of version 3.1, which had other rules. It can be viewed and exported, but not continued; start it again in another folder.</source>
-        <translation>%1は、規則の異なるバージョン3.1の探索です。表示とエクスポートはできますが、再開はできません。別のフォルダーで実行し直してください。</translation>
-    </message>
-    <message>
         <source>It does not matter; keep %1 as it is.</source>
         <translation>どれを選んでも変わりません。「%1」を今の設定のままお使いください。</translation>
     </message>
@@ -8260,6 +8244,26 @@
     <message>
         <source>There is no advice: every setting diverged, or hardly any of its messages arrived.</source>
         <translation>推奨できる設定はありません。どの設定も、発散したか、メッセージがほとんど届きませんでした。</translation>
+    </message>
+    <message>
+        <source>%1 is from an earlier version, which counted the traffic differently. It can be viewed and exported, but not continued; start it again in another folder.</source>
+        <translation>%1は、通信量の数え方が異なる以前のバージョンのものです。表示とエクスポートはできますが、再開はできません。別のフォルダーで実行し直してください。</translation>
+    </message>
+    <message>
+        <source>Payload relative to all-reduce [%]</source>
+        <translation>All-reduce比のペイロード [%]</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>監視用の通信</translation>
+    </message>
+    <message>
+        <source>for the charts, in addition to the data sent</source>
+        <translation>グラフ表示用。通信量とは別</translation>
+    </message>
+    <message>
+        <source>Time between two evaluations of the models on the test set. 0 fits it to the length of the run, and on the live clock keeps the evaluations within 8 % of the processor time. Real PCs skip up to three in a row if fetching their models would cost more traffic than the training.</source>
+        <translation>テストデータでモデルを評価する間隔です。0の場合は実行の長さに合わせ、実時間では評価に使うCPU時間を8%以内に抑えます。実際のPCでは、モデルの取得が学習より多くの通信量を要する場合、評価を最大3回続けて省きます。</translation>
     </message>
 </context>
 <context>

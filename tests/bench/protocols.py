@@ -9,19 +9,51 @@ import argparse
 import json
 from pathlib import Path
 
-from tuned import TUNED_COLUMNS, compare, tune_and_compare
+from tuned import NAMES, best_points, compare, values_of
 
-NEVER_WAITS = {"gosgd", "gosgd-rr", "update-gossip"}
+NEVER_WAITS = {"gosgd", "update-gossip"}
 NEVER_WAITS_COLOR, WAITS_COLOR, NO_WINNER_COLOR = "#bcd9f5", "#f8d3a8", "#e9e9e9"
 
 SCENARIO = json.loads(Path(__file__).with_name("which-protocol.json").read_text())
-PROTOCOLS = ["gosgd", "update-gossip", "allreduce", "local-sgd", "diloco", "sparse-broadcast", "easgd", "downpour"]
-DATA = {"IID": ["evaluation.every_s=0.05", "stop.seconds=5"],
-        "non-IID": ["evaluation.every_s=0.1", 'dataset.partition={"kind":"dirichlet","alpha":0.1}']}
+TARGET = 0.875
+TASK = ["dataset.train_limit=0", "dataset.test_limit=2000", "dataset.split.validation_share=0.035", "evaluation.samples=2000",
+        "training.batch=16", "training.running_average=true", "protocol_overrides.update-gossip.learning_rate=0.05",
+        "protocol_overrides.allreduce.learning_rate=0.1", "protocol_overrides.diloco.learning_rate=0.1",
+        "stop.seconds=0", "stop.steps=32000", f"stop.target_accuracy={TARGET}"]
+PROTOCOLS = ["gosgd", "update-gossip", "allreduce", "local-sgd", "diloco"]
+DATA = {"IID": [], "non-IID": ['dataset.partition={"kind":"dirichlet","alpha":0.1}']}
 SITUATIONS = {"1 ms": ["network.latency_ms=1"],
               "1 ms, straggler": ["network.latency_ms=1", "workers.speed=[0.25,1,1,1,1,1,1,1]"],
-              "100 ms": ["network.latency_ms=100"],
               "30 ms, 1 % packet loss": ["network.latency_ms=30", "network.packet_loss=0.01"]}
+SEEDS = list(range(101, 111))
+TUNED_COLUMNS = ["training.learning_rate", "exchange_rate"]
+
+
+def tune_and_compare(cli, settings, folder):
+    """Returns the result for SEEDS, which tuning never saw, with its `comparison`. Each variant has its tuned values."""
+    variants = [{"set": {"protocol.id": name}} for name in PROTOCOLS]
+    task = {"scenario": SCENARIO, "set": [*TASK, *settings], "equal": "epochs"}
+    tuned = best_points(cli, {**task, "variants": variants}, folder / "tuning", seeds=3)
+
+    def variant(point):
+        # Slow protocols take a hundred times as long as fast ones, and each is timed to about 3 %.
+        every_s = float(f"{(point['time_to_target_s'] or point['time_s']) / 30:.1g}")
+        return {"name": NAMES[point["protocol"]], "set": {**values_of(point), "evaluation.every_s": every_s, "recording.every_s": every_s}}
+
+    # Without a validation set, the target is timed on the test data.
+    comparison = {**task, "set": [*task["set"], "dataset.split.validation_share=0"], "seeds": SEEDS, "variants": list(map(variant, tuned))}
+    result = {**compare(cli, comparison, folder / "result"), "comparison": comparison}
+    for row, found in zip(result["variants"], tuned):
+        row.update({key: found[key] for key in TUNED_COLUMNS}, has_average=values_of(found).get("training.running_average", True))
+    return result
+
+
+def check_task(cli, out):
+    """Prints the best that training alone does with IID data, which must stay below the target."""
+    comparison = {"scenario": SCENARIO, "set": [*TASK, "dataset.split.validation_share=0", "protocol.id=isolated"], "equal": "epochs",
+                  "seeds": SEEDS[:3], "vary": {"training.learning_rate": [0.01, 0.02, 0.04]}}
+    for variant in compare(cli, comparison, out / "alone")["variants"]:
+        print(f"Local only, {variant['variant']}: {100 * variant['score']:.1f} %; {variant['reached']} runs reach the target")
 
 
 def winner(result):
@@ -46,6 +78,12 @@ def to_target(variant, text):
     return "–" if variant["reached"] == 0 else ("≥ " if variant["reached"] < variant["runs"] else "") + text()
 
 
+def missed(variant):
+    if variant["reached"] == 0:
+        return f" ({100 * variant['score']:.1f} %)"
+    return f" ({variant['reached']} of {variant['runs']})" if variant["reached"] < variant["runs"] else ""
+
+
 def judge_camps(cli, result, folder):
     """A tie within the faster camp would hide the other camp's loss, so its leader then meets the other camp alone."""
     first, second, *_ = sorted(result["variants"], key=seconds)
@@ -58,7 +96,7 @@ def judge_camps(cli, result, folder):
 
 
 def tuned_settings(variant):
-    return " / ".join(f"{variant[key]:g}" for key in TUNED_COLUMNS if variant[key] is not None)
+    return " / ".join(f"{variant[key]:g}" for key in TUNED_COLUMNS if variant[key] is not None) + ("" if variant["has_average"] else ", no average")
 
 
 def draw_cell(panel, x, y, result):
@@ -69,7 +107,7 @@ def draw_cell(panel, x, y, result):
     panel.add_patch(Rectangle((x - 0.49, y - 0.48), 0.98, 0.96, color=color))
     for never_waits, offset in (True, 0.2), (False, -0.22):
         fastest = min((variant for variant in result["variants"] if (variant["protocol"] in NEVER_WAITS) == never_waits), key=seconds)
-        text = fastest["variant"] + "\n" + to_target(fastest, lambda: f"{seconds(fastest):.2f} s")
+        text = fastest["variant"] + "\n" + to_target(fastest, lambda: f"{seconds(fastest):.1f} s")
         panel.text(x, y + offset, text, ha="center", va="center", size=10, weight="bold" if fastest is best else "normal")
 
 
@@ -77,7 +115,7 @@ def draw(rows, path):
     import matplotlib.pyplot as plt
     from matplotlib.patches import Patch
     figure, panel = plt.subplots(figsize=(10, 4), layout="constrained")
-    panel.set(title="Time to 75 %", xlim=(-0.5, len(SITUATIONS) - 0.5), ylim=(-0.5, len(DATA) - 0.5), frame_on=False)
+    panel.set(title=f"Time to {100 * TARGET:g} %", xlim=(-0.5, len(SITUATIONS) - 0.5), ylim=(-0.5, len(DATA) - 0.5), frame_on=False)
     panel.set_xticks(range(len(SITUATIONS)), list(SITUATIONS))
     panel.set_yticks(range(len(DATA)), list(DATA))
     for x, situation in enumerate(SITUATIONS):
@@ -94,9 +132,9 @@ def time_to_target(cli, out):
     for data, skew in DATA.items():
         for situation, settings in SITUATIONS.items():
             folder = out / f"time-to-target-{len(rows)}"
-            result = tune_and_compare(cli, SCENARIO, [*skew, *settings], PROTOCOLS, folder)
+            result = tune_and_compare(cli, [*skew, *settings], folder)
             rows[f"{data}, {situation}"] = judge_camps(cli, result, folder)
-    print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.2f} ± {a['time_to_target_s_high'] - seconds(a):.2f}"), True)
+    print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.1f} ± {a['time_to_target_s_high'] - seconds(a):.1f}") + missed(a), True)
     print_table(rows, lambda a: to_target(a, lambda: f"{a['bytes_to_target'] / 1e6:.0f}") + f" ({100 * a['waited_share']:.0f} %)")
     print_table(rows, tuned_settings)
     draw(rows, out / "which-protocol.png")
@@ -107,6 +145,7 @@ def main():
     parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
     arguments = parser.parse_args()
+    check_task(arguments.cli, arguments.out)
     time_to_target(arguments.cli, arguments.out)
 
 

@@ -5,11 +5,9 @@ import json
 import subprocess
 
 SEEDS = list(range(101, 121))
-TUNED_COLUMNS = ["training.learning_rate", "exchange_rate", "coupling"]
 
 NAMES = {"gosgd": "GoSGD", "update-gossip": "Update gossip", "allreduce": "All-reduce",
-         "local-sgd": "Local SGD", "diloco": "DiLoCo", "sparse-broadcast": "Sparse broadcast", "easgd": "EASGD",
-         "downpour": "Downpour"}
+         "local-sgd": "Local SGD", "diloco": "DiLoCo"}
 
 
 def compare(cli, comparison, folder):
@@ -37,16 +35,3 @@ def best_points(cli, comparison, folder, seeds=10):
 def values_of(row):
     """Returns the protocol and the tuned values of a row, as the `set` of a variant."""
     return {key: json.loads(value) for key, value in (setting.split("=", 1) for setting in row["settings"])}
-
-
-def tune_and_compare(cli, scenario, settings, protocols, folder):
-    """Returns the result for SEEDS, with its `comparison`. Each variant has its tuned values."""
-    variants = [{"set": {"protocol.id": name}} for name in protocols]
-    tuned = best_points(cli, {"scenario": scenario, "set": settings, "variants": variants}, folder / "tuning", seeds=4)
-    # Without a validation set, the target is timed on the test data.
-    comparison = {"scenario": scenario, "set": [*settings, "dataset.split.validation_share=0"], "seeds": SEEDS,
-                  "variants": [{"name": NAMES[row["protocol"]], "set": values_of(row)} for row in tuned]}
-    result = {**compare(cli, comparison, folder / "result"), "comparison": comparison}
-    for row, found in zip(result["variants"], tuned):
-        row.update({key: found[key] for key in TUNED_COLUMNS})
-    return result

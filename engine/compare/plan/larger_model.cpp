@@ -6,6 +6,7 @@
 
 #include "engine/compare/plan/plan_draft.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/exchange/network/link_traffic.h"
 #include "engine/exchange/network/tcp_connection.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -129,7 +130,7 @@ Result<void> spellOutModelSize(PlanDraft& draft, VariantDraft& variant, const Sc
     }
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, draft.datasetOf(own));
     // The zeros say that nothing has been sent yet, so the size can only come from the scenario and the data.
-    const std::optional<double> bytes = modelBytes(own, data, 0, 0);
+    const std::optional<double> bytes = modelBytes(own, data);
     if (!bytes) {
         return error(GOSSIP_TEXT("network.model_mb: 0 needs a model that fits the data; give its size instead"));
     }
@@ -194,7 +195,7 @@ ExchangeDemand exchangeDemandOf(const Scenario& scenario)
     }
     demand.messages = expectedTraffic(exchangingAtEveryStep(scenario), std::size_t(scenario.dimension)).messages;
     demand.steps = demand.messages / step.messages;
-    demand.linkBytes = demand.steps * step.bytes;
+    demand.linkBytes = demand.steps * (step.bytes + step.messages * double(kHeaderBytes));
     if (findProtocol(scenario.protocol.id)->hasServer) {
         // Half of every worker's traffic goes to the server, and the other half comes from it.
         demand.linkBytes *= scenario.workers.count / 2.0;

@@ -133,7 +133,8 @@ struct RateSearch {
         return std::clamp(std::floor(kUsedShare * stepsEach / rounds), rate.minimum, rate.maximum);
     }
 
-    /// Returns by how much the traffic at the rate \p value exceeds what retransmissions leave of the budget.
+    /// Returns by how much the messages at the rate \p value exceed what heartbeats and retransmissions leave of the
+    /// budget.
     [[nodiscard]] double excessBytesAt(double value) const
     {
         const bool retransmits = isReliable(scenario.network.delivery, scenario.protocol);
@@ -141,7 +142,20 @@ struct RateSearch {
         const double firstAttemptShare = retransmits ? 1.0 - scenario.network.loss : 1.0;
         const Scenario candidate = scenarioAt(value);
         const double steps = stepsTaken(candidate);
-        return steps * expectedTraffic(candidate, parameters).bytes - firstAttemptShare * budget;
+        const double messageBytes = steps * expectedTraffic(candidate, parameters).trafficBytes(scenario.network);
+        const double heartbeatBytes = heartbeatBytesPerS(scenario) * durationS(candidate, steps);
+        return messageBytes - firstAttemptShare * (budget - heartbeatBytes);
+    }
+
+    /// Returns how long \p candidate takes for its \p steps. Unless the time limit ends it, this leaves out the
+    /// waiting.
+    [[nodiscard]] double durationS(const Scenario& candidate, double steps) const
+    {
+        const bool endsByTime = steps < stepLimit;
+        if (endsByTime) {
+            return candidate.stop.seconds;
+        }
+        return steps / candidate.workers.count * 1e-3 * candidate.workers.stepMs;
     }
 
     [[nodiscard]] Scenario scenarioAt(double value) const
@@ -206,8 +220,7 @@ Result<double> compare::rateForTraffic(Scenario scenario, const DatasetPtr& data
     if (hasTimedSteps(scenario)) {
         steps = std::min(limit, 1e3 * scenario.stop.seconds / scenario.workers.stepMs * scenario.workers.count);
     }
-    // The zeros say that nothing has been sent yet, so the size can only come from the scenario and the data.
-    const std::optional<double> model = modelBytes(scenario, data, 0, 0);
+    const std::optional<double> model = modelBytes(scenario, data);
     if (!std::isfinite(steps) || !model) {
         return error(GOSSIP_TEXT("To match the traffic, the model must fit the data and the number of steps must be "
                                  "known; set stop.steps or stop.epochs"));

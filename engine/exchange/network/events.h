@@ -73,7 +73,8 @@ struct ExchangeRow {
     std::uint64_t sent = 0;
     std::uint64_t delivered = 0;
     std::uint64_t lost = 0;
-    std::uint64_t bytes = 0;
+    std::uint64_t bytes = 0;  ///< The traffic of these messages; see messageTrafficBytes().
+    std::uint64_t payloadBytes = 0;
 };
 
 /// The delivery status of a message.

@@ -61,7 +61,7 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
     }
 }
 
-Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isRemote)
+Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
 {
     const Lock lock(m_mutex);
     const NetworkSpec link = m_activeFaults->link(from, to);
@@ -76,16 +76,10 @@ Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool
         departure = plan(from, to, link, double(bytes), jitterS, nowS);
     }
     departure.lost = isDropped || isCut;
+    departure.isCut = isCut;
 
-    ExchangeRow& pair = row(from, to);
     ++m_totals.sent;
-    ++pair.sent;
-    const bool transportCountsBytes = isRemote && !departure.lost;
-    if (!transportCountsBytes) {
-        m_totals.bytes += bytes;
-        pair.bytes += bytes;
-        sender.bytes += bytes;
-    }
+    ++row(from, to).sent;
     return departure;
 }
 
@@ -240,13 +234,12 @@ double Network::uplinkBusyS(int replica, double nowS) const
     return std::max(0.0, m_replicas[std::size_t(replica)].uplink.freeS - nowS);
 }
 
-bool Network::deliver(int from, int to, std::size_t bytes)
+bool Network::deliver(int from, int to)
 {
     const Lock lock(m_mutex);
     if (m_activeFaults->isPartitionedBetween(from, to)) {
         return false;
     }
-    m_replicas[std::size_t(to)].bytes += bytes;
     ++m_totals.delivered;
     ++row(from, to).delivered;
     return true;
@@ -257,23 +250,35 @@ void Network::countLost(int from, int to)
     add({.from = from, .to = to, .lost = 1});
 }
 
+void Network::countTraffic(int from, int to, std::size_t payloadBytes)
+{
+    const Lock lock(m_mutex);
+    const NetworkSpec link = m_activeFaults->link(from, to);
+    // A link may have been cut since the message left.
+    const double packetLoss = link.losesEverything() ? 0.0 : link.packetLoss;
+    const auto bytes = std::uint64_t(std::llround(messageTrafficBytes(double(payloadBytes), packetLoss)));
+    addLocked({.from = from, .to = to, .bytes = bytes, .payloadBytes = payloadBytes});
+}
+
 void Network::add(const ExchangeRow& more)
+{
+    const Lock lock(m_mutex);
+    addLocked(more);
+}
+
+void Network::addLocked(const ExchangeRow& more)
 {
     const auto raise = [&more](auto& counts) {
         counts.sent += more.sent;
         counts.delivered += more.delivered;
         counts.lost += more.lost;
         counts.bytes += more.bytes;
+        counts.payloadBytes += more.payloadBytes;
     };
-    const Lock lock(m_mutex);
     raise(m_totals);
     raise(row(more.from, more.to));
-}
-
-void Network::addBytes(int replica, std::uint64_t bytes)
-{
-    const Lock lock(m_mutex);
-    m_replicas[std::size_t(replica)].bytes += bytes;
+    m_replicas[std::size_t(more.from)].bytes += more.bytes;
+    m_replicas[std::size_t(more.to)].bytes += more.bytes;
 }
 
 void Network::setActiveFaults(std::shared_ptr<const ActiveFaults> active)

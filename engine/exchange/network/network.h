@@ -6,6 +6,7 @@
 #include "engine/core/philox.h"
 #include "engine/exchange/network/active_faults.h"
 #include "engine/exchange/network/connection_pool.h"
+#include "engine/exchange/network/link_traffic.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -17,12 +18,10 @@
 
 namespace gossip {
 
-/// The per-message overhead on the wire [bytes].
-inline constexpr std::size_t kHeaderBytes = 64;
-
 /// The timing and outcome of one transmission. Times are in seconds on the run's clock.
 struct Departure {
     bool lost = false;
+    bool isCut = false;       ///< True if it is lost because its link carries nothing at all.
     double bytes = 0.0;       ///< What is left to transmit.
     double firstByteS = 0.0;  ///< The time at which the first byte can be at the receiver.
     double lastByteS = 0.0;   ///< The time at which the last byte is there, unless the receiver's downlink is busy.
@@ -47,10 +46,8 @@ public:
     /// \param hasServer  Adds a replica numbered \p workers that handles one message at a time (`server_ms`).
     Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false);
 
-    /// Transmits a message at \p nowS and counts it as sent.
-    /// \param isRemote  True if a Transport carries the message. Unless it is lost here, the Transport then counts its
-    /// bytes when they are really sent.
-    Departure depart(int from, int to, std::size_t bytes, double nowS, bool isRemote = false);
+    /// Transmits a message of \p bytes, with its header, at \p nowS and counts it as sent.
+    Departure depart(int from, int to, std::size_t bytes, double nowS);
     /// Lets a message occupy the downlink and, if it is the receiver, the server. Calls must be made in the order of
     /// Departure::reachS.
     /// \return The delivery time.
@@ -73,11 +70,12 @@ public:
     /// For display only; it does not affect the run.
     [[nodiscard]] int waitingAtServer(double nowS) const;
     /// Counts a message as delivered. Returns false, and counts nothing, if a partition separates the replicas.
-    bool deliver(int from, int to, std::size_t bytes);
+    bool deliver(int from, int to);
     void countLost(int from, int to);
-    /// Adds traffic that occurred on real links to the counters. The server is identified by its replica number.
+    /// Counts the traffic of a message that a link carries; see messageTrafficBytes().
+    void countTraffic(int from, int to, std::size_t payloadBytes);
+    /// Adds \p more to the counters. The server is identified by its replica number.
     void add(const ExchangeRow& more);
-    void addBytes(int replica, std::uint64_t bytes);  ///< Adds to bytesByReplica().
 
     /// Sets the faults that apply to links and partitions from now on. Initially only the constructor's base settings
     /// apply.
@@ -89,7 +87,8 @@ public:
         std::uint64_t sent = 0;
         std::uint64_t delivered = 0;
         std::uint64_t lost = 0;
-        std::uint64_t bytes = 0;
+        std::uint64_t bytes = 0;  ///< Without the heartbeats.
+        std::uint64_t payloadBytes = 0;
     };
     [[nodiscard]] Totals totals() const;
     [[nodiscard]] std::vector<ExchangeRow> exchanges() const;         ///< Ordered by (from, to), with the server last.
@@ -108,6 +107,7 @@ private:
     /// Returns how long \p bytes on \p link occupy the uplink or the downlink of \p replica [s].
     [[nodiscard]] double accessS(int replica, const NetworkSpec& link, double bytes) const GOSSIP_REQUIRES(m_mutex);
     double handleAtServer(double reachS, double receivedS) GOSSIP_REQUIRES(m_mutex);
+    void addLocked(const ExchangeRow& more) GOSSIP_REQUIRES(m_mutex);
     /// Returns the counters for the messages from \p from to \p to.
     ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const GOSSIP_REQUIRES(m_mutex);

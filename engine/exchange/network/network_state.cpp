@@ -35,9 +35,9 @@ void Network::serialize(Archive& archive)
     archive.sequence(rows, [&](ExchangeRow& pair) {
         archive.bounded(pair.from, 0, replicas - 1);
         archive.bounded(pair.to, kAllPeers, replicas - 1);
-        archive(pair.sent, pair.delivered, pair.lost, pair.bytes);
+        archive(pair.sent, pair.delivered, pair.lost, pair.bytes, pair.payloadBytes);
     });
-    archive(m_totals.sent, m_totals.delivered, m_totals.lost, m_totals.bytes);
+    archive(m_totals.sent, m_totals.delivered, m_totals.lost, m_totals.bytes, m_totals.payloadBytes);
     if (archive.isLoading()) {
         m_byPair.clear();
         for (const ExchangeRow& pair : rows) {
@@ -46,6 +46,7 @@ void Network::serialize(Archive& archive)
             counted.delivered = pair.delivered;
             counted.lost = pair.lost;
             counted.bytes = pair.bytes;
+            counted.payloadBytes = pair.payloadBytes;
         }
     }
 }

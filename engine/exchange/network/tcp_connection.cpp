@@ -34,6 +34,13 @@ double serializationS(double bandwidthMbps, double bytes)
     return 8.0 * (bytes + headerBytes) / (1e6 * bandwidthMbps);
 }
 
+double tcpTrafficBytes(double bytes)
+{
+    const double packets = std::ceil(bytes / kPacketPayloadBytes);
+    const double acknowledgments = std::ceil(packets / 2.0);
+    return bytes + kPacketHeaderBytes * (packets + acknowledgments);
+}
+
 /// A link as one message finds it.
 struct TcpConnection::Path {
     double roundTripS = 0.0;

@@ -15,6 +15,10 @@ inline constexpr double kMaxPlannedS = 1e18;
 /// \param bandwidthMbps  In 10^6 bit/s; 0 is unlimited.
 double serializationS(double bandwidthMbps, double bytes);
 
+/// Returns what the network cards count when \p bytes are sent: the packets with their headers, and an acknowledgment
+/// for every second one (RFC 5681, section 4.2).
+double tcpTrafficBytes(double bytes);
+
 /// One direction of a lasting TCP connection, modeled one round trip at a time: slow start (RFC 5681 and 6928), the
 /// restart after a pause (RFC 2861), CUBIC (RFC 9438) and loss probes (RFC 8985). Nothing is dropped or reordered. A
 /// lost packet delays its message and those behind it, and shrinks the congestion window.

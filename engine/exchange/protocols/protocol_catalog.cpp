@@ -217,9 +217,26 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     const double allNeighbors = double(topology->linkCount()) / workers;
     const double neighborsPerRound = allNeighbors / topology->period();
     const TrafficInputs inputs{runConstantsOf(effective, modelParameters), neighborsPerRound, allNeighbors};
-    ExpectedTraffic sent = entry.traffic(effective.protocol, inputs);
-    sent.bytes += sent.messages * double(kHeaderBytes);
-    return sent;
+    return entry.traffic(effective.protocol, inputs);
+}
+
+double ExpectedTraffic::trafficBytes(const NetworkSpec& network) const
+{
+    if (messages <= 0.0 || network.losesEverything()) {
+        return 0.0;
+    }
+    return messages * messageTrafficBytes(bytes / messages, network.packetLoss);
+}
+
+double heartbeatBytesPerS(const Scenario& scenario)
+{
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    const int replicas = effectiveWorkerCount(scenario) + (protocol.hasServer ? 1 : 0);
+    if (scenario.clock == Clock::distributed) {
+        return heartbeatBytesPerS(scenario.nodes, int(scenario.nodes.hosts.size()), replicas);
+    }
+    const int pcs = protocol.exchanges ? std::min(replicas, kMaxMembers) : 0;
+    return heartbeatBytesPerS(scenario.nodes, pcs, pcs);
 }
 
 std::span<const HeaderType* const> headerTypesOf(const ProtocolSpec& spec)

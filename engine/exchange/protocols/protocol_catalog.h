@@ -76,16 +76,23 @@ double exchangesPerStep(const ProtocolSpec& spec);
 /// The mean traffic of one step of one worker.
 struct ExpectedTraffic {
     double messages = 0.0;  ///< A fraction if the worker does not send at every step.
-    double bytes = 0.0;     ///< A protocol leaves out the headers, and expectedTraffic() adds them.
+    double bytes = 0.0;     ///< The payload.
     /// For the memory check: how many of the worker's messages exist at the same time, and how many whole parameter
     /// arrays they amount to.
     double messagesAtOnce = messages;
     double modelsAtOnce = messagesAtOnce;
+
+    /// Returns what the links carry for these messages; see messageTrafficBytes().
+    [[nodiscard]] double trafficBytes(const NetworkSpec& network) const;
 };
 
 /// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the
 /// scenario omits take their defaults.
 /// \param modelParameters  The number of parameters of one model.
 ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters);
+
+/// Returns the traffic of all heartbeats in a run of \p scenario [bytes/s]. A simulation gives each replica a PC of its
+/// own, up to the kMaxMembers that can join, and needs no heartbeats if its protocol never sends.
+double heartbeatBytesPerS(const Scenario& scenario);
 
 }  // namespace gossip

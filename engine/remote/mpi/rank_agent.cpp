@@ -158,7 +158,7 @@ void RankAgent::tick()
     m_workers.session->tick(m_peers);
 }
 
-/// Passes on to the recorder what the workers have produced, the counters for cluster.json and a request to stop.
+/// Passes on to the recorder what the workers have produced, the memory for cluster.json and a request to stop.
 void RankAgent::pollWorkers()
 {
     constexpr double kHeartbeatIntervalS = 0.2;
@@ -172,7 +172,6 @@ void RankAgent::pollWorkers()
     }
     m_lastHeartbeatS = transport::steadyS();
     Heartbeat heartbeat;
-    m_workers.session->fillByteCounts(heartbeat.metrics);
     heartbeat.metrics.state = NodeState::running;
     heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     heartbeat.wantsStop = !m_options.shouldContinue();

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/multiplexer.h"
 
+#include "engine/exchange/network/tcp_connection.h"
+
 #include <algorithm>
 #include <set>
 #include <string_view>
+#include <utility>
 
 namespace gossip::remote {
 
@@ -40,6 +43,13 @@ char recorderFlags(bool isFromRecorder, bool isToRecorder)
     return char(from | to);
 }
 
+std::uint64_t trafficBytesOf(const transport::WireMessage& message)
+{
+    constexpr std::size_t kFramingBytes = 95;  // The mesh adds this much for its frames and their encryption.
+    const std::size_t bodyBytes = message.body ? message.body->size() : 0;
+    return std::uint64_t(tcpTrafficBytes(double(kFramingBytes + message.header.size() + bodyBytes)));
+}
+
 }  // namespace
 
 /// What the channels share with the multiplexer. The mesh is null once the multiplexer has been destroyed.
@@ -48,6 +58,7 @@ struct Multiplexer::SharedMesh {
     transport::EncryptedMesh* mesh GOSSIP_GUARDED_BY(mutex) = nullptr;
     /// Only the receiving thread sends, so it reads this without the lock.
     std::vector<transport::WireMessage> toSelf;
+    std::uint64_t monitoringBytes GOSSIP_GUARDED_BY(mutex) = 0;
 };
 
 class Multiplexer::Channel final : public transport::Wire {
@@ -66,9 +77,12 @@ public:
         }
         if (realProcessOf(to) == m_shared->mesh->process()) {
             m_shared->toSelf.push_back(std::move(message));
-        } else {
-            m_shared->mesh->send(realProcessOf(to), lane, std::move(message));
+            return;
         }
+        if (message.isMonitoring || m_isOfRecorder || isRecorderId(to)) {
+            m_shared->monitoringBytes += trafficBytesOf(message);
+        }
+        m_shared->mesh->send(realProcessOf(to), lane, std::move(message));
     }
 
     void wake() override
@@ -106,6 +120,12 @@ std::shared_ptr<transport::Wire> Multiplexer::wire(bool isOfRecorder) const
 ProcessId Multiplexer::process(bool isOfRecorder) const
 {
     return isOfRecorder ? recorderIdOf(m_mesh->process()) : m_mesh->process();
+}
+
+std::uint64_t Multiplexer::takeMonitoringBytes()
+{
+    const Lock lock(m_shared->mutex);
+    return std::exchange(m_shared->monitoringBytes, 0);
 }
 
 std::vector<Multiplexer::Arrival> Multiplexer::receive(double timeoutS)

@@ -33,6 +33,9 @@ public:
     [[nodiscard]] transport::ProcessId leaderProcess() const { return m_leaderProcess; }  ///< 0 if it is not connected.
     /// Returns the processes that use the key of a member whose first process is still connected.
     [[nodiscard]] const std::vector<transport::ProcessId>& duplicates() const { return m_duplicates; }
+    /// Returns the traffic since the last call that only served to watch a run: the messages to and from the recorder,
+    /// and those with WireMessage::isMonitoring [bytes].
+    [[nodiscard]] std::uint64_t takeMonitoringBytes();
     [[nodiscard]] transport::EncryptedMesh& mesh() const { return *m_mesh; }
 
 private:

@@ -230,8 +230,14 @@ void NodeNetwork::sendAsMember()
     Heartbeat heartbeat = m_member.makeHeartbeat(m_multiplexer.peers());
     transport::EncryptedMesh& mesh = m_multiplexer.mesh();
     mesh.silentS = m_member.silenceTimeoutS();
+    const std::uint64_t newMonitoringBytes = m_multiplexer.takeMonitoringBytes();
     if (const DistributedSession* lab = m_sessions.labSessionOf(m_member.runId())) {
-        lab->fillByteCounts(heartbeat.metrics);
+        if (m_monitoredRun != m_member.runId()) {
+            m_monitoredRun = m_member.runId();
+            m_monitoringBytes = 0;
+        }
+        m_monitoringBytes += newMonitoringBytes;
+        heartbeat.metrics.monitoringBytes = m_monitoringBytes;
         heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
         // A member and the recorder may each wait for all local models, a server's and a few pushes. On the leader, the
         // two share one key and so one SendBudget. The rest is a margin: too low a limit breaks a healthy connection,

@@ -100,6 +100,8 @@ private:
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
     std::string m_ownName GOSSIP_GUARDED_BY(m_mutex);
     double m_nextHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    std::uint64_t m_monitoredRun GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< The run that m_monitoringBytes were sent for.
+    std::uint64_t m_monitoringBytes GOSSIP_GUARDED_BY(m_mutex) = 0;
     MemberRole m_member GOSSIP_GUARDED_BY(m_mutex);
     LeaderRole m_leader GOSSIP_GUARDED_BY(m_mutex);  ///< It sends nothing unless m_isLeader is set.
     SessionTable m_sessions GOSSIP_GUARDED_BY(m_mutex);

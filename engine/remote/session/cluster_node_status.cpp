@@ -104,9 +104,7 @@ std::string toJson(const std::vector<ClusterNodeStatus>& nodes)
                           {"clock_offset_ms", orNull(node.clockOffsetMs)},
                           {"clock_error_ms", orNull(node.clockErrorMs)},
                           {"resident_bytes", node.metrics.residentBytes},
-                          {"exchange_bytes", node.metrics.exchangeBytes},
-                          {"modelled_bytes", orNull(node.modelledBytes)},
-                          {"measuring_bytes", node.metrics.measuringBytes}};
+                          {"monitoring_bytes", node.metrics.monitoringBytes}};
     }
     return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

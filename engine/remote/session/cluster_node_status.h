@@ -31,8 +31,8 @@ struct NodeMetrics {
     std::optional<double> progress = {};  ///< From 0 to 1, while it is downloading or preparing.
     LocalizedText problem = {};           ///< What went wrong and what to do. It names the node, and may be empty.
     std::uint64_t residentBytes = 0;
-    std::uint64_t exchangeBytes = 0;   ///< Sent for the protocol's messages and their acknowledgments.
-    std::uint64_t measuringBytes = 0;  ///< Sent for status reports and snapshots.
+    /// What it has sent for watching the run: reports, models to be tested, and views. It counts like all traffic.
+    std::uint64_t monitoringBytes = 0;
 };
 
 /// One node of the cluster, as the leader sees it. NodeStatus, in contrast, describes the local Node and lists these.
@@ -49,10 +49,9 @@ struct ClusterNodeStatus {
     /// How often it has lost its connection to the leader since the study last finished a training.
     std::uint32_t dropouts = 0;
     /// The following fields are set only in cluster.json.
-    std::vector<int> workers = {};                    ///< May include kServerReplica.
-    std::optional<std::uint64_t> modelledBytes = {};  ///< What the network model counts for the same messages.
-    std::optional<double> clockOffsetMs = {};         ///< How far the node's run clock is ahead of the local one.
-    std::optional<double> clockErrorMs = {};  ///< Error bound of the offset: half the shortest of 16 round trips.
+    std::vector<int> workers = {};             ///< May include kServerReplica.
+    std::optional<double> clockOffsetMs = {};  ///< How far the node's run clock is ahead of the local one.
+    std::optional<double> clockErrorMs = {};   ///< Error bound of the offset: half the shortest of 16 round trips.
 
     [[nodiscard]] bool isConnected() const { return metrics.state < NodeState::connecting; }
     [[nodiscard]] bool keepsDroppingOut() const { return dropouts >= 3; }

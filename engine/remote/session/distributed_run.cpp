@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/distributed_run.h"
 
+#include "engine/run/evaluation_interval.h"
 #include "engine/run/run_engine.h"
 
+#include <cmath>
 #include <optional>
 #include <set>
 #include <string>
@@ -29,6 +31,7 @@ private:
     void submit(RunCommand command) override { m_session->issueCommand(std::move(command)); }
     void control();
     void record();
+    [[nodiscard]] bool savesTraffic(double nowS) const;
     void stopAtTarget();
     void saveIfDue();
     [[nodiscard]] RunEnding conclude();
@@ -37,6 +40,7 @@ private:
     const std::shared_ptr<DistributedSession> m_session;
     /// The engine keeps a copy, so every change must be followed by setShared().
     SharedModel m_shared{m_session->sharedScenario(), m_session->share().pixelStatistics};
+    double m_evaluatedS = -HUGE_VAL;  ///< The time of the latest evaluation.
     std::jthread m_controlThread;
 };
 
@@ -91,8 +95,9 @@ void DistributedRun::record()
 {
     using DueEvaluation = Recorder::DueEvaluation;
     Recorder& recorder = m_engine->recorder();
-    const bool isDue = recorder.isEvaluationDue(m_engine->scheduler().now());
-    if (isDue && m_session->isEvaluatedElsewhere()) {
+    const double nowS = m_engine->scheduler().now();
+    const bool isDue = recorder.isEvaluationDue(nowS);
+    if (isDue && (m_session->isEvaluatedElsewhere() || savesTraffic(nowS))) {
         recorder.poll(DueEvaluation::skip);
         return;
     }
@@ -100,7 +105,22 @@ void DistributedRun::record()
     if (isDue) {
         remote = m_session->pollSnapshot();
     }
+    if (remote) {
+        m_evaluatedS = nowS;
+    }
     recorder.poll(remote ? DueEvaluation::start : DueEvaluation::postpone, remote);
+}
+
+/// Returns true if the evaluation that is due is skipped, so that watching a run costs less traffic than its training.
+/// At most three are skipped in a row, because the charts must go on even if the protocol sends next to nothing.
+bool DistributedRun::savesTraffic(double nowS) const
+{
+    constexpr double kMaxIntervals = 3.5;
+    const double intervalS = evaluationIntervalS(scenario(), {}, 0.0);
+    if (!m_session->isObserver() || nowS - m_evaluatedS > kMaxIntervals * intervalS) {
+        return false;
+    }
+    return m_session->isSnapshotTooCostly(m_engine->scheduler().group().trafficBytes(nowS));
 }
 
 void DistributedRun::stopAtTarget()
@@ -136,6 +156,9 @@ RunEnding DistributedRun::conclude()
     }
     if (m_session->isObserver()) {
         m_session->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
+    }
+    if (const std::uint64_t monitoringBytes = m_session->monitoringBytes(); monitoringBytes > 0) {
+        ending.history.monitoringBytes = monitoringBytes;
     }
     ending.history.rejectedMessages += m_session->rejectedElsewhere();
     if (m_session->phase() == SessionPhase::left) {

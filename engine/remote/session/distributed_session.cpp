@@ -633,11 +633,27 @@ void DistributedSession::hurry()
 
 // --- Status ---
 
-void DistributedSession::fillByteCounts(NodeMetrics& metrics) const
+std::uint64_t DistributedSession::sumOfMonitoringBytes() const
+{
+    std::uint64_t sum = 0;
+    for (const ClusterNodeStatus& node : m_nodes) {
+        sum += node.metrics.monitoringBytes;
+    }
+    return sum;
+}
+
+std::uint64_t DistributedSession::monitoringBytes() const
 {
     const Lock lock(m_mutex);
-    metrics.exchangeBytes = m_channel.bytesSent();
-    metrics.measuringBytes = m_sender.bytes;
+    return sumOfMonitoringBytes();
+}
+
+bool DistributedSession::isSnapshotTooCostly(std::uint64_t trainingBytes) const
+{
+    // The margin is for this snapshot, for the one at the end, and for what the heartbeats have not told yet.
+    constexpr double kMaxShare = 0.7;
+    const Lock lock(m_mutex);
+    return !m_run->snapshots.isCollecting() && double(sumOfMonitoringBytes()) > kMaxShare * double(trainingBytes);
 }
 
 void DistributedSession::setNodeStatus(std::vector<ClusterNodeStatus> nodes)

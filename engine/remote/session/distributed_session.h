@@ -71,6 +71,11 @@ public:
     /// \return A row per node, or none if this process is an observer that has not seen the end of the run.
     std::vector<SiteResult> exchangeTestCounts(std::vector<ClassCounts> counts);
 
+    /// Returns what all nodes have sent for watching the run, as far as their heartbeats have told.
+    [[nodiscard]] std::uint64_t monitoringBytes() const;
+    /// Returns true if no snapshot is being collected, and another would soon make the monitoring cost more than the
+    /// \p trainingBytes.
+    [[nodiscard]] bool isSnapshotTooCostly(std::uint64_t trainingBytes) const;
     /// Returns the number of messages that other nodes have rejected. Only an observer knows it.
     [[nodiscard]] std::uint64_t rejectedElsewhere() const;
 
@@ -86,8 +91,6 @@ public:
     void abandon();
     /// Limits all further waits for the other nodes to a few seconds, because this node is shutting down.
     void hurry();
-    /// Sets the two counts of the bytes that this process has sent.
-    void fillByteCounts(NodeMetrics& metrics) const;
     /// Keeps \p nodes, and what the run knows about them, for nodes().
     void setNodeStatus(std::vector<ClusterNodeStatus> nodes);
     [[nodiscard]] std::vector<ClusterNodeStatus> nodes() const;
@@ -103,6 +106,7 @@ private:
 
     [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
     [[nodiscard]] bool isOfStudy() const { return m_commandLog->manifest.usesOwnData; }
+    [[nodiscard]] std::uint64_t sumOfMonitoringBytes() const GOSSIP_REQUIRES(m_mutex);
     void keepSitesAbreast() GOSSIP_REQUIRES(m_mutex);
     void updatePresence(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS) GOSSIP_REQUIRES(m_mutex);
     void setPresence(int rank, Presence state) GOSSIP_REQUIRES(m_mutex);

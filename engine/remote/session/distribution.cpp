@@ -185,7 +185,7 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
 
 Scenario withForecastCollective(Scenario scenario, const DatasetPtr& dataset)
 {
-    const std::optional<double> bytes = modelBytes(scenario, dataset, 0, 0);
+    const std::optional<double> bytes = modelBytes(scenario, dataset);
     if (!bytes || scenario.network.latencyMs == 0.0) {
         return scenario;
     }

@@ -154,9 +154,7 @@ void ReliableChannel::flush(Destination& node, const CallContext& context)
 void ReliableChannel::sendPush(ProcessId to, RoutedMessage&& message, const CallContext& context)
 {
     PeerState& link = m_links[to];
-    const auto bytes = message.payloadBytes + kHeaderBytes;
-    context.group.network().add({.from = message.from, .to = message.to, .bytes = bytes});
-    context.group.network().addBytes(message.from, bytes);
+    context.group.network().countTraffic(message.from, message.to, message.payloadBytes);
     link.netSent.add(message.weight.value(), message.values());
     ++link.sent;
     RoutedMessage& kept = link.unacknowledged[link.sent];

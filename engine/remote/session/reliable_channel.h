@@ -58,7 +58,6 @@ public:
     [[nodiscard]] bool isIdle() const;
     /// Adds the sum-weight of the queued messages to `balance.held` and fills in `balance.netSent`.
     void addToBalance(WeightBalance& balance) const;
-    [[nodiscard]] std::uint64_t bytesSent() const { return m_sender.bytes; }
 
     std::uint64_t cutNumber = 0;  ///< Number of the newest snapshot cut; outgoing pushes carry it.
 

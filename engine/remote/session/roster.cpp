@@ -158,21 +158,7 @@ void Roster::completeNodeStatus(std::vector<ClusterNodeStatus>& statuses) const
             status.clockErrorMs = 1e3 * best.errorS;
             status.clockOffsetMs = 1e3 * best.offsetS;
         }
-        if (node.lastDetails) {
-            status.modelledBytes = bytesToOtherNodes(*rank, node.lastDetails->exchanges);
-        }
     }
-}
-
-std::uint64_t Roster::bytesToOtherNodes(int rank, const std::vector<ExchangeRow>& exchanges) const
-{
-    std::uint64_t bytes = 0;
-    for (const ExchangeRow& row : exchanges) {
-        if (!holds(rank, row.to)) {
-            bytes += row.bytes;
-        }
-    }
-    return bytes;
 }
 
 }  // namespace gossip::remote

@@ -92,12 +92,11 @@ struct Roster {
     [[nodiscard]] bool mayJoin(double waitedS, bool isRunEnding) const;
     /// Returns the balances of the nodes that have ended, and \p own.
     [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances(const WeightBalance& own) const;
-    /// Adds the workers, the clock offsets and the modeled byte counts to \p statuses.
+    /// Adds the workers and the clock offsets to \p statuses.
     void completeNodeStatus(std::vector<ClusterNodeStatus>& statuses) const;
 
 private:
     [[nodiscard]] bool isExpectedAtStart(int rank) const;
-    [[nodiscard]] std::uint64_t bytesToOtherNodes(int rank, const std::vector<ExchangeRow>& exchanges) const;
 };
 
 }  // namespace gossip::remote

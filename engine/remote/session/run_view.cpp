@@ -15,7 +15,7 @@ namespace gossip {
 
 namespace {
 
-constexpr double kMinFrameIntervalS = 0.2;
+constexpr double kMinFrameIntervalS = 0.25;
 constexpr std::size_t kMaxFrameItems = 64;  // Of events, and of messages.
 constexpr int kMaxViewMapSide = 64;
 constexpr std::size_t kMaxFrameRecords = 2;  // The latest record with results, and the latest one without.

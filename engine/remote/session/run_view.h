@@ -21,7 +21,7 @@ public:
     using Time = std::chrono::steady_clock::time_point;
     static constexpr double kBytesPerSecond = 80'000.0;  ///< For each member. Larger frames come less often.
 
-    /// Takes every update of the run. Returns a frame at most five times a second, and when the state changes.
+    /// Takes every update of the run. Returns a frame at most four times a second, and when the state changes.
     std::optional<std::string> add(const RunUpdate& update, Time now = std::chrono::steady_clock::now());
 
 private:

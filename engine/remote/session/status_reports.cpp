@@ -11,7 +11,7 @@ namespace gossip::remote {
 
 namespace {
 
-constexpr double kDetailsEveryS = 0.1;
+constexpr double kDetailsEveryS = 0.25;
 constexpr std::size_t kMaxDetailItems = 1024;  // Per kind and report. The items are only used for display.
 
 /// Returns true for the events that are forwarded to observers. Every process logs all other events itself.
@@ -82,7 +82,6 @@ ObserverDetails StatusReports::takeDetails()
             row.to = serverIndex;
         }
     }
-    details.bytesByReplica = m_run.group().network().bytesByReplica();
     details.rejected = m_run.group().rejectedCount();
     return details;
 }
@@ -177,9 +176,8 @@ bool StatusReports::isValid(int rank, const ObserverDetails& details) const
                isValidMessageTime(trace.arrivesS);
     };
     using std::ranges::all_of;
-    return details.bytesByReplica.size() == m_roster.rankOf.size() && all_of(details.exchanges, isValidExchange) &&
-           all_of(details.accuracies, isValidAccuracy) && all_of(details.events, isValidEvent) &&
-           all_of(details.messages, isValidTrace);
+    return all_of(details.exchanges, isValidExchange) && all_of(details.accuracies, isValidAccuracy) &&
+           all_of(details.events, isValidEvent) && all_of(details.messages, isValidTrace);
 }
 
 void StatusReports::applyReport(RemoteProcess& node)
@@ -211,8 +209,7 @@ void StatusReports::addTrafficCounts(RemoteProcess& node, const ObserverDetails&
         // First report of a restarted process: the counts from its checkpoint are already included.
         node.lastDetails = details;
     }
-    ObserverDetails before = std::exchange(node.lastDetails, details).value_or(ObserverDetails());
-    before.bytesByReplica.resize(details.bytesByReplica.size());
+    const ObserverDetails before = std::exchange(node.lastDetails, details).value_or(ObserverDetails());
     std::map<std::pair<int, int>, ExchangeRow> rows;
     for (const ExchangeRow& row : before.exchanges) {
         rows[{row.from, row.to}] = row;
@@ -225,10 +222,8 @@ void StatusReports::addTrafficCounts(RemoteProcess& node, const ObserverDetails&
                      .sent = now.sent - was.sent,
                      .delivered = now.delivered - was.delivered,
                      .lost = now.lost - was.lost,
-                     .bytes = now.bytes - was.bytes});
-    }
-    for (std::size_t replica = 0; replica < details.bytesByReplica.size(); ++replica) {
-        network.addBytes(int(replica), details.bytesByReplica[replica] - before.bytesByReplica[replica]);
+                     .bytes = now.bytes - was.bytes,
+                     .payloadBytes = now.payloadBytes - was.payloadBytes});
     }
 }
 

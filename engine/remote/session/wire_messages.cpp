@@ -70,7 +70,8 @@ static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.cal
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
 // Only the events of workers are sent. The observer builds them again from these fields and the time of arrival.
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
-static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
+static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes,
+    v.payloadBytes); }
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.packetLoss, v.loss, v.probability, v.mode); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
@@ -78,8 +79,8 @@ static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.sta
 static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss,
     v.statistics, v.inbox, v.weight, v.probability); }
 // The progress must lie between 0 and 1.
-static void serialize(Archive& a, NodeMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes, v.exchangeBytes,
-    v.measuringBytes); a.require(std::abs(v.progress.value_or(0.0) - 0.5) <= 0.5); }
+static void serialize(Archive& a, NodeMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes,
+    v.monitoringBytes); a.require(std::abs(v.progress.value_or(0.0) - 0.5) <= 0.5); }
 static void serialize(Archive& a, ClusterNodeStatus& v) { a(v.name, v.metrics, v.unreachable, v.dropouts);
     serializeRoundTrips(a, v.roundTripsMs); }
 static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
@@ -108,8 +109,8 @@ static void serialize(Archive& a, Fence& v) { a(v.number); }
 static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
 static void serialize(Archive& a, Offer& v) { a(v.number); }
 static void serialize(Archive& a, Grant& v) { a(v.number); }
-static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.bytesByReplica, v.accuracies, v.rejected,
-    v.events, v.messages); }
+static void serialize(Archive& a, ObserverDetails& v) { a(v.exchanges, v.accuracies, v.rejected, v.events,
+    v.messages); }
 static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.contributors, v.modelChecksum,
     v.counts); }
 static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
@@ -131,14 +132,17 @@ std::optional<Envelope> decodeEnvelope(std::string_view bytes)
     return fromBytes<Envelope>(bytes);
 }
 
+template <class... Kinds>
+static bool holdsOneOf(const Payload& payload)
+{
+    return (std::holds_alternative<Kinds>(payload) || ...);
+}
+
 void MessageSender::send(ProcessId to, Payload payload, transport::Lane lane, MessageBody body)
 {
-    std::string header = encodeEnvelope({run, std::move(payload)});
-    bytes += header.size();
-    if (body) {
-        bytes += body->size();
-    }
-    wire.send(to, lane, {std::move(header), std::move(body)});
+    const bool isMonitoring =
+        holdsOneOf<Heartbeat, LeaderHeartbeat, ShownView, SnapshotRequest, SnapshotReply>(payload);
+    wire.send(to, lane, {encodeEnvelope({run, std::move(payload)}), std::move(body), isMonitoring});
 }
 
 }  // namespace gossip::remote

@@ -163,8 +163,7 @@ struct WeightBalance {
 
 /// The part of a StatusReport that is sent only to observers.
 struct ObserverDetails {
-    std::vector<ExchangeRow> exchanges;  ///< Cumulative traffic from the sender's replicas.
-    std::vector<std::uint64_t> bytesByReplica;
+    std::vector<ExchangeRow> exchanges;          ///< Cumulative traffic from the sender's replicas.
     std::map<int, WorkerAccuracies> accuracies;  ///< For each of the sender's workers, on the sender's own test set.
     std::uint64_t rejected = 0;
     std::vector<Event> events;  ///< Events and messages cover the time since the last report.
@@ -263,11 +262,10 @@ inline constexpr RejectReason kNotAllowed = "not-allowed";
 
 using MessageBody = std::shared_ptr<const std::string>;
 
-/// Sends the messages of one run and counts their bytes.
+/// Sends the messages of one run.
 struct MessageSender {
     transport::Wire& wire;
     std::uint64_t run = 0;
-    std::uint64_t bytes = 0;
 
     void send(ProcessId to, Payload payload, transport::Lane lane = transport::Lane::control, MessageBody body = {});
 };

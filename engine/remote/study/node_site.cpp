@@ -2,6 +2,7 @@
 #include "engine/remote/study/node_site.h"
 
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/network/link_traffic.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/shapes.h"
 #include "engine/learning/nn/table_data.h"
@@ -129,8 +130,9 @@ struct SiteProgress {
 struct GossipShare {
     std::vector<float> parameters;
     std::uint64_t bytesSent = 0;
+    std::uint64_t idleBytes = 0;  ///< Its heartbeats between the previous gossip training and this one.
 
-    void serialize(Archive& archive) { archive(parameters, bytesSent); }
+    void serialize(Archive& archive) { archive(parameters, bytesSent, idleBytes); }
 };
 
 /// Returns the mean of the sites' parameters, or nullopt unless each has \p count finite ones.
@@ -202,7 +204,7 @@ Result<std::vector<std::string>> NodeSite::exchange(const char* what, std::strin
     // Each site but the leader has sent its share and received the answer. A sum is as large as each of its terms.
     for (std::size_t site = 1; site < m_sites.size(); ++site) {
         const std::string& share = (*shares)[isSum ? 0 : site];
-        m_measuredBytes += double(share.size() + answer->size());
+        m_measuredBytes += messageTrafficBytes(double(share.size())) + messageTrafficBytes(double(answer->size()));
     }
     return *shares;
 }
@@ -357,10 +359,13 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
         return study::stoppedError();
     }
     GOSSIP_TRY_ASSIGN(const std::unique_ptr<GossipRun> started, startGossipRun(study, fold));
+    const int sites = int(m_sites.size());
+    const double idleBytes = (transport::steadyS() - m_trainedS) * heartbeatBytesPerS({}, sites, sites) / sites;
     GOSSIP_TRY_ASSIGN(TrainedModel model, awaitOwnModel(*started->run));
-    NodeMetrics counts;
-    started->session->fillByteCounts(counts);
-    const GossipShare own{model.parameters, counts.exchangeBytes + counts.measuringBytes};
+    RunUpdate end;
+    started->run->drain(end);
+    m_trainedS = transport::steadyS();
+    const GossipShare own{model.parameters, end.status.bytesSent, std::uint64_t(idleBytes)};
     // The run lives until all have got here, because a site that is behind still needs its reports.
     const double bytesBefore = m_measuredBytes;
     GOSSIP_TRY_ASSIGN(const std::vector<GossipShare> all, gather("model after gossip", own));
@@ -375,7 +380,11 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
     for (const GossipShare& site : all) {
         m_measuredBytes += double(site.bytesSent);
     }
-    return m_measuredBytes - bytesBefore + m_poolingBytes;
+    const double trainingBytes = m_measuredBytes - bytesBefore + m_poolingBytes;
+    for (const GossipShare& site : all) {
+        m_measuredBytes += double(site.idleBytes);
+    }
+    return trainingBytes;
 }
 
 Result<std::unique_ptr<NodeSite::GossipRun>> NodeSite::startGossipRun(const Study& study, int fold)

@@ -61,6 +61,7 @@ private:
     StudyShare m_share;            ///< Of the next step.
     double m_measuredBytes = 0.0;  ///< All sites arrive at the same number.
     double m_poolingBytes = 0.0;   ///< The traffic for the covariance of one fold, which counts for its training.
+    double m_trainedS = transport::steadyS();  ///< When the latest gossip training ended, or else this attempt began.
     LocalizedText m_sharedFailure;
 };
 

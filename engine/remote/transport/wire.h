@@ -20,6 +20,8 @@ enum class Lane : std::uint8_t { control, bulk };
 struct WireMessage {
     std::string header;                            ///< Serialized with toBytes().
     std::shared_ptr<const std::string> body = {};  ///< Bulk data, such as a model, or null if there is none.
+    /// True if the message only serves to watch a run. It is for the sender's accounts, and is not transmitted.
+    bool isMonitoring = false;
 };
 
 /// Describes another process that has authenticated itself as a member.

@@ -167,7 +167,7 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
 {
     GOSSIP_TRY_ASSIGN(const Scenario scenario, readFolderScenario(folder));
     CsvReader reader((std::filesystem::path(folder) / metricsTable().fileName).string());
-    if (!reader.next() || !metricsTable().isHeader(reader.fields())) {
+    if (!reader.next() || !metricsTable().forHeader(reader.fields())) {
         return error(GOSSIP_TEXT("%1 holds no run metrics (metrics.csv)."), {folder});
     }
     const std::vector<std::string> names = reader.fields();

@@ -40,6 +40,7 @@ template <class Row>
 struct CsvSchema {
     const char* fileName;
     std::vector<CsvColumn<Row>> columns;
+    std::size_t addedColumns = 0;  ///< How many of the last columns the files of version 3 lack.
 
     [[nodiscard]] std::vector<std::string> columnNames() const
     {
@@ -76,7 +77,15 @@ struct CsvSchema {
         return csvHeader(columnNames()) + csv.text();
     }
 
-    [[nodiscard]] bool isHeader(const std::vector<std::string>& fields) const { return fields == columnNames(); }
+    /// Returns the schema by which to parse a file that begins with \p header, or nullopt if it is no such table.
+    [[nodiscard]] std::optional<CsvSchema> forHeader(const std::vector<std::string>& header) const
+    {
+        CsvSchema found = *this;
+        if (header.size() < columns.size()) {
+            found.columns.erase(found.columns.end() - std::ptrdiff_t(addedColumns), found.columns.end());
+        }
+        return header == found.columnNames() ? std::optional(found) : std::nullopt;
+    }
 
     /// Parses one untrusted line. Returns nullopt if a field or the number of fields is invalid.
     [[nodiscard]] std::optional<Row> parse(const std::vector<std::string>& fields) const

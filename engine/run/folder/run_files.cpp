@@ -71,12 +71,13 @@ private:
         if (!reader.isOpen()) {
             return;  // The run has not written this file yet.
         }
-        if (reader.next() && !table.isHeader(reader.fields())) {
+        const std::optional<CsvSchema<Row>> stored = reader.next() ? table.forHeader(reader.fields()) : table;
+        if (!stored) {
             reportMalformedLine(table.fileName, reader.lineNumber());
             return;
         }
         while (reader.next()) {
-            const std::optional<Row> row = table.parse(reader.fields());
+            const std::optional<Row> row = stored->parse(reader.fields());
             if (!row || !addRow(*row)) {
                 reportMalformedLine(table.fileName, reader.lineNumber());
                 return;
@@ -156,14 +157,15 @@ private:
     {
         const CsvSchema<MetricsRow>& table = metricsTable();
         CsvReader reader(path(table.fileName));
-        if (!reader.next() || !table.isHeader(reader.fields())) {
+        const auto stored = reader.next() ? table.forHeader(reader.fields()) : std::nullopt;
+        if (!stored) {
             return error(GOSSIP_TEXT("%1 has no valid metrics.csv; choose a run folder."), {m_folder});
         }
         double lastS = -1.0;
         bool hasInvalidRow = false;
         std::size_t lines = 0;
         while (lines < kMaxMetricsLines && reader.next()) {
-            std::optional<MetricsRow> row = table.parse(reader.fields());
+            std::optional<MetricsRow> row = stored->parse(reader.fields());
             if (!row || row->timeS < 0.0 || row->timeS <= lastS) {
                 hasInvalidRow = true;
                 break;

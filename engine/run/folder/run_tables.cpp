@@ -98,7 +98,9 @@ const CsvSchema<MetricsRow>& metricsTable()
                     {"validation_score", &MetricsRow::validationScore},
                     {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
                     {"averaged_model_balanced_accuracy", &MetricsRow::averagedBalancedAccuracy},
-                    {"repeats_scores", &MetricsRow::repeatsScores}}};
+                    {"repeats_scores", &MetricsRow::repeatsScores},
+                    {"payload_bytes", &MetricsRow::payloadBytes}},
+        .addedColumns = 1};
     return table;
 }
 
@@ -171,7 +173,9 @@ const CsvSchema<ExchangeRow>& exchangesTable()
                                                           {"sent", &ExchangeRow::sent},
                                                           {"delivered", &ExchangeRow::delivered},
                                                           {"lost", &ExchangeRow::lost},
-                                                          {"bytes", &ExchangeRow::bytes}}};
+                                                          {"bytes", &ExchangeRow::bytes},
+                                                          {"payload_bytes", &ExchangeRow::payloadBytes}},
+                                              .addedColumns = 1};
     return table;
 }
 

@@ -37,10 +37,17 @@ constexpr std::size_t kMaxSummaryClasses = 1000;
 /// Lists the columns of metrics.csv.
 void metricsFields(JsonArchive& json, MetricsRow& row)
 {
-    for (const CsvColumn<MetricsRow>& column : metricsTable().columns) {
+    const CsvSchema<MetricsRow>& table = metricsTable();
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+        const CsvColumn<MetricsRow>& column = table.columns[i];
+        const bool mayBeMissing = i + table.addedColumns >= table.columns.size();
         const auto add = [&]<class Value>(const Value& member) {
             if constexpr (std::is_member_pointer_v<Value>) {
-                json.field(column.name, row.*member);
+                if (mayBeMissing) {
+                    json.optionalField(column.name, row.*member);
+                } else {
+                    json.field(column.name, row.*member);
+                }
             }
         };
         std::visit(add, column.value);
@@ -231,6 +238,7 @@ void scoreFields(JsonArchive& json, const Scenario& scenario, Summary& summary)
     json.derived("score_interval", [&] { return scoreIntervalJson(scenario, summary); });
     json.field("validation_score", summary.validationScore);
     json.derived("worst_class", [&] { return worstClassJson(scenario, summary); });
+    json.optionalField("monitoring_bytes", summary.monitoringBytes);
     json.field("data_upload", summary.dataUpload, transferFields);
     json.field("final_averaging", summary.finalAveraging, transferFields);
     json.field("averaged_workers", summary.averagedWorkers);

@@ -40,7 +40,9 @@ struct MetricsRow {
     std::uint64_t messagesSent = 0;  ///< Cumulative, like all message and byte counts in this row.
     std::uint64_t messagesDelivered = 0;
     std::uint64_t messagesLost = 0;
-    std::uint64_t bytesSent = 0;  ///< Payload and headers, including retransmissions.
+    std::uint64_t bytesSent = 0;  ///< The traffic: all that the links have carried; see link_traffic.h.
+    /// The part of the traffic that is parameters, updates and weights. Runs of version 3 lack it.
+    std::optional<double> payloadBytes;
     /// Mean staleness, in local steps of the sender, of the models mixed since the previous row.
     std::optional<double> stalenessMean;
     int workersAlive = 0;
@@ -219,6 +221,8 @@ struct Summary {
     /// The classes that the outputs of `model.init` were taken for, if they were matched by position and not by name.
     std::vector<std::string> assumedClasses;
     Record final;
+    /// On real PCs: what the links have carried, besides the traffic of the training, for watching the run.
+    std::optional<std::uint64_t> monitoringBytes;
     std::vector<ExchangeRow> exchanges;
     std::vector<std::uint64_t> bytesByReplica;  ///< Bytes sent plus bytes received, per worker and then for the server.
     /// In the same order: how long the replica's busiest resource (uplink, downlink or the server's message handling)

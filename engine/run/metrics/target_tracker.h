@@ -25,18 +25,11 @@ public:
             archive(each.row.bytesSent, each.row.messagesSent);
         };
         archive.sequence(m_confirmed, serializeReached);
-        std::optional<Reached> latestOfVersion3;  // It had only one candidate.
-        archive.optional(latestOfVersion3, serializeReached);
-        if (latestOfVersion3) {
-            m_candidates = {{.reached = *latestOfVersion3}};
-        }
-        if (archive.optionalSection("target candidates")) {
-            archive(m_exchanges);
-            archive.sequence(m_candidates, [&](Candidate& each) {
-                serializeReached(each.reached);
-                archive(each.exchangesBefore);
-            });
-        }
+        archive(m_exchanges);
+        archive.sequence(m_candidates, [&](Candidate& each) {
+            serializeReached(each.reached);
+            archive(each.exchangesBefore);
+        });
     }
 };
 

@@ -4,6 +4,7 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
+#include "engine/exchange/network/tcp_connection.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol.h"
@@ -18,19 +19,20 @@ namespace gossip {
 
 namespace {
 
-/// Returns the size of a model in the messages of \p scenario, relative to its size in f32.
-double compressedShare(Scenario scenario)
+/// Returns the size in the messages of \p scenario of a model that has \p modelBytes in f32.
+double sentModelBytes(Scenario scenario, double modelBytes)
 {
     // This is only a sample size at which to take the ratio, and not the size of the model.
     constexpr std::size_t kValues = 1024;
     adaptToProtocol(scenario);  // Some protocols ignore network.compression.
-    return double(wireBytes(kValues, scenario.network.compression)) / double(wireBytes(kValues, Compression::none));
+    const double share =
+        double(wireBytes(kValues, scenario.network.compression)) / double(wireBytes(kValues, Compression::none));
+    return share * chargedModelBytes(scenario.network, modelBytes);
 }
 
 }  // namespace
 
-std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
-                                 std::uint64_t messagesSent)
+std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset)
 {
     if (scenario.workload != Workload::training) {
         return sizeof(float) * double(scenario.dimension);
@@ -44,11 +46,7 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
             }
         }
     }
-    if (messagesSent == 0) {
-        return std::nullopt;
-    }
-    // Messages may be compressed, but the model is not.
-    return (double(bytesSent) / double(messagesSent) - kHeaderBytes) / compressedShare(scenario);
+    return std::nullopt;
 }
 
 std::optional<Collective> simulatedCollective(const Scenario& scenario, std::size_t parameterCount)
@@ -66,10 +64,20 @@ std::optional<Collective> simulatedCollective(const Scenario& scenario, std::siz
     return chosenCollective(Collective(wanted->second), runConstantsOf(running, parameterCount), stepsPerAverage);
 }
 
-double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps)
+double allReducePayloadBytes(const Scenario& scenario, double modelBytes, std::uint64_t steps)
 {
-    const double wholeBytes = compressedShare(scenario) * chargedModelBytes(scenario.network, modelBytes);
-    return 2.0 * (workers - 1.0) * (wholeBytes / workers + kHeaderBytes) * double(steps);
+    const double workers = scenario.workers.count;
+    return 2.0 * (workers - 1.0) / workers * sentModelBytes(scenario, modelBytes) * double(steps);
+}
+
+double allReduceTrafficBytes(const Scenario& scenario, double modelBytes, const MetricsRow& end)
+{
+    const double workers = scenario.workers.count;
+    const double wholeBytes = sentModelBytes(scenario, modelBytes);
+    // For a tiny model, the headers of the chunks cost more than sending all of it to every peer.
+    const double bytesPerPeer =
+        std::min(2.0 * messageTrafficBytes(wholeBytes / workers), messageTrafficBytes(wholeBytes));
+    return (workers - 1.0) * bytesPerPeer * double(end.steps) + heartbeatBytesPerS(scenario) * end.timeS;
 }
 
 bool averagesAroundRing(const Scenario& scenario)
@@ -96,7 +104,7 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
     const double ringS = others * hopS;
     const double starS = transferS(network, model + kHeaderBytes, {.perReplica = others, .total = others});
     const double attempts = 1.0 / (1.0 - std::min(network.loss, kMaxLoss));
-    const double bytes = 2.0 * attempts * others * (model + kHeaderBytes);
+    const double bytes = 2.0 * attempts * others * messageTrafficBytes(model);
     return {.seconds = 2.0 * attempts * std::min(ringS, starS), .bytes = std::uint64_t(std::llround(bytes))};
 }
 
@@ -107,7 +115,7 @@ Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
     };
     const std::uint64_t bytes =
         dataset.sourceBytes > 0 ? dataset.sourceBytes : rawBytes(dataset.train) + rawBytes(dataset.validation);
-    return {transferS(network, double(bytes)), bytes};
+    return {transferS(network, double(bytes)), std::uint64_t(tcpTrafficBytes(double(bytes)))};
 }
 
 }  // namespace gossip

@@ -13,23 +13,23 @@
 /// The values are computed, not measured, and are marked as such wherever they are shown.
 namespace gossip {
 
-/// Returns the size of one complete model in bytes, or nullopt if it is not known yet.
-/// \param dataset  May be null. The size is then estimated from the mean message size.
-/// \param bytesSent, messagesSent  The totals of the run so far.
-std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
-                                 std::uint64_t messagesSent);
+/// Returns the size of one complete model in bytes, or nullopt if it depends on \p dataset and that is null or unfit.
+std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset);
 
 enum class Collective : std::uint8_t;
 
 /// Returns the algorithm by which a simulation of \p scenario averages, or nullopt if its protocol has none.
 std::optional<Collective> simulatedCollective(const Scenario& scenario, std::size_t parameterCount);
 
-/// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
-/// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
-/// \param scenario  The run to compare with. The chunks have the precision of its messages, so that a ratio of traffic
-///                  shows what the protocol saves, and not what network.compression does.
+/// Returns the least payload that all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
+/// sends 2(M−1) chunks of 1/M of the model. The result is 0 for a single worker.
+/// \param scenario  The run to compare with. The chunks have the precision of its messages, so that a ratio shows what
+///                  the protocol saves, and not what network.compression does.
 /// \param modelBytes  The size of the model in f32.
-double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps);
+double allReducePayloadBytes(const Scenario& scenario, double modelBytes, std::uint64_t steps);
+
+/// Like allReducePayloadBytes(), but returns the least traffic for the steps and in the time of \p end.
+double allReduceTrafficBytes(const Scenario& scenario, double modelBytes, const MetricsRow& end);
 
 /// Returns true if the protocol of \p scenario passes its global averages from each worker to the next.
 bool averagesAroundRing(const Scenario& scenario);

@@ -224,6 +224,16 @@ std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
     return m_activeFaults;
 }
 
+std::uint64_t GroupState::trafficBytes(double nowS) const
+{
+    double heartbeatBytes = heartbeatBytesPerS(scenario) * nowS;
+    const bool isOneOfPcs = constants.isDistributed && placement.localRank != Placement::kObserver;
+    if (isOneOfPcs) {
+        heartbeatBytes /= double(std::max<std::size_t>(1, scenario.nodes.hosts.size()));
+    }
+    return network.totals().bytes + std::uint64_t(heartbeatBytes);
+}
+
 void GroupState::updateTimeout(const ActiveFaults& faults)
 {
     const NetworkSpec slowest = slowestLinkOf(faults);

@@ -79,6 +79,8 @@ struct GroupState {
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
     [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
     void setActiveFaults(std::shared_ptr<const ActiveFaults> now);
+    /// Returns the traffic up to \p nowS, of messages and heartbeats [bytes]. One of several PCs knows only its own.
+    [[nodiscard]] std::uint64_t trafficBytes(double nowS) const;
     /// Returns the worker's step time relative to the fastest worker's.
     [[nodiscard]] double slowFactor(int worker) const;
 

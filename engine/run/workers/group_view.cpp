@@ -118,9 +118,8 @@ RunStatus GroupView::status(double nowS) const
     if (!anyWorkerCanStep()) {
         status.standstillS = std::max(0.0, nowS - m_shared.lastProgressS.load());
     }
-    const Network::Totals totals = m_shared.network.totals();
-    status.messagesSent = totals.sent;
-    status.bytesSent = totals.bytes;
+    status.messagesSent = m_shared.network.totals().sent;
+    status.bytesSent = m_shared.trafficBytes(nowS);
     return status;
 }
 
@@ -373,7 +372,8 @@ MetricsRow GroupView::closeInterval(const StepStatistics& statistics, double now
     metrics.messagesSent = totals.sent;
     metrics.messagesDelivered = totals.delivered;
     metrics.messagesLost = totals.lost;
-    metrics.bytesSent = totals.bytes;
+    metrics.bytesSent = m_shared.trafficBytes(nowS);
+    metrics.payloadBytes = double(totals.payloadBytes);
     m_lastSnapshotS = nowS;
     m_stepsAtSnapshot = metrics.steps;
     return metrics;

@@ -51,9 +51,12 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
     ++message.attempts;
     message.id = m_ids.add(1) + 1;
     message.sentS = nowS;
-    const bool isRemote = !m_shared.placement.isLocal(message.to);
     const std::size_t bytes = message.payloadBytes + kHeaderBytes;
-    const Departure departure = m_shared.network.depart(message.from, message.to, bytes, nowS, isRemote);
+    const Departure departure = m_shared.network.depart(message.from, message.to, bytes, nowS);
+    // On real PCs, the transport counts what it sends, and a message that stays on its PC is no traffic.
+    if (m_shared.placement.transport == nullptr && !departure.isCut) {
+        m_shared.network.countTraffic(message.from, message.to, message.payloadBytes);
+    }
     trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight, departure.lastByteS);
     if (departure.lost) {
         onLost(std::move(message), nowS);
@@ -110,7 +113,6 @@ void MessageRouter::onDelivered(const RoutedMessage& message, double nowS)
 {
     trace(message, MessageStatus::delivered, nowS);
     m_shared.network.add({.from = message.from, .to = message.to, .delivered = 1});
-    m_shared.network.addBytes(message.to, message.payloadBytes + kHeaderBytes);
 }
 
 void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)

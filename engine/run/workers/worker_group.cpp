@@ -187,7 +187,7 @@ bool WorkerGroup::canAccept(const Replica& receiver, const RoutedMessage& messag
 bool WorkerGroup::passNetwork(const RoutedMessage& message)
 {
     if (m_shared.placement.isLocal(message.from)) {
-        return m_shared.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes);
+        return m_shared.network.deliver(message.from, message.to);
     }
     return m_shared.network.connected(message.from, message.to);
 }
@@ -286,12 +286,10 @@ void WorkerGroup::serialize(Archive& archive)
             archive(replica->steps);
         }
     }
-    if (archive.optionalSection("restarts and obstacles")) {
-        archive(m_lifecycle, m_shared.lostToPartitions, m_shared.lostToCrashes, m_shared.lostAtRandom);
-        for (const auto& replica : m_shared.replicas) {
-            const Lock lock(replica->mutex);
-            archive(replica->firstCurrentIncarnation, replica->sendAttempts.all, replica->sendAttempts.blocked);
-        }
+    archive(m_lifecycle, m_shared.lostToPartitions, m_shared.lostToCrashes, m_shared.lostAtRandom);
+    for (const auto& replica : m_shared.replicas) {
+        const Lock lock(replica->mutex);
+        archive(replica->firstCurrentIncarnation, replica->sendAttempts.all, replica->sendAttempts.blocked);
     }
 }
 

@@ -161,7 +161,9 @@ void addEvaluationKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Evaluation interval"),
                GOSSIP_TEXT(
                    "Time between two evaluations of the models on the test set. 0 fits it to the length of the run, "
-                   "and on the live clock keeps the evaluations within 8 % of the processor time."),
+                   "and on the live clock keeps the evaluations within 8 % of the processor time. "
+                   "Real PCs skip up to three in a row if fetching their models would cost more traffic than the "
+                   "training."),
                "s");
     rows.number("evaluation.samples", GOSSIP_MEMBER(evaluation.samples), 0, 1e8)
         .texts(GOSSIP_TEXT("Test samples"), GOSSIP_TEXT("Number of test samples on which the models are evaluated "

@@ -519,7 +519,7 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
 {
     const ScenarioDocument scenario =
         documentFrom(kSmall, {"faults=[]", "stop={\"steps\": 4000}", "evaluation.every_s=5"});
-    const double budget = 600.0 * *modelBytes(scenario.scenario(), stripes(), 0, 0);
+    const double budget = 600.0 * *modelBytes(scenario.scenario(), stripes());
     const ComparisonResult result = compared({.scenario = scenario,
                                               .protocols = {"gosgd", "gosgd-rr", "local-sgd", "easgd", "isolated"},
                                               .trafficBudgets = {budget},

@@ -289,7 +289,7 @@ void TestTrials::aComparisonOfVersion3IsReadButNotContinued()
 
     const auto resumed = Comparison::start(old->plan, load, {.folder = folder, .resume = true});
     QVERIFY(!resumed);
-    QVERIFY(resumed.error().str().find("version 3.0") != std::string::npos);
+    QVERIFY(resumed.error().str().find("earlier version") != std::string::npos);
 }
 
 void TestTrials::aSearchOfVersion31IsReadButNotContinued()
@@ -309,7 +309,7 @@ void TestTrials::aSearchOfVersion31IsReadButNotContinued()
     QVERIFY(old->isComplete);
     QCOMPARE(old->rows.at(0).timeToTargetS, made.rows.at(0).timeToTargetS);
     const auto resumed = Comparison::start(old->plan, load, {.folder = folder, .resume = true});
-    QVERIFY(!resumed && resumed.error().str().find("version 3.1") != std::string::npos);
+    QVERIFY(!resumed && resumed.error().str().find("earlier version") != std::string::npos);
 }
 
 void TestTrials::aFailureToResumeKeepsTheCheckpoint()

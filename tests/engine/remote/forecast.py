@@ -46,9 +46,19 @@ CONDITIONS = {"lan": make_condition("LAN", LENET, 20, 0.5, 0),
               "distant": make_condition("150 ms, 3 % loss, small model", DIGITS, 30, 150, 0.03)}
 
 
+def card_rates(cluster, training, seconds):
+    """Counts until shortly before the run's end, because the final averaging is no part of its traffic. Returns MB/s."""
+    before, began = cluster.switch.carried.copy(), time.monotonic()
+    lan.until(lambda: time.monotonic() - began > seconds - 0.5 or cluster.processes["L"].poll() is not None, "the end", seconds)
+    carried, elapsed = cluster.switch.carried.copy() - before, time.monotonic() - began
+    return {"cards_mb_per_s": sum(size for ends, size in carried.items() if set(ends) <= set(training)) / elapsed / 1e6,
+            "leaders_card_mb_per_s": sum(size for ends, size in carried.items() if "L" in ends) / elapsed / 1e6}
+
+
 def real_runs(scenario, runs):
     """Yields the summary of `scenario` for each list of settings in `runs`, over real TCP on links like those of the scenario.
 
+    It adds the rates that the network cards have counted: between the PCs that train, and to and from the leader.
     The leader only observes, over perfect links, so that its evaluations neither lag nor compete with the training.
     """
     network = scenario["network"]
@@ -74,7 +84,8 @@ def real_runs(scenario, runs):
             for pc in hosts:
                 cluster.says(pc, "Run began")
             switch.loss = network["packet_loss"]
-            yield cluster.result(300)
+            cards = card_rates(cluster, hosts | server, scenario["stop"]["seconds"])
+            yield {**cluster.result(300), "cards": cards}
             switch.loss = 0
             time.sleep(30 * switch.delay)
 
@@ -92,8 +103,10 @@ def measure(condition, file):
     runs = [[f"protocol.id={protocol}", f"seed={seed}"] for protocol, seed in missing]
     for summary, (protocol, seed) in zip(real_runs(condition["scenario"], runs), missing):
         final = summary["final"]
-        measured.setdefault(protocol, {})[str(seed)] = rates(final["steps"], final["bytes_sent"], final["time_s"],
-                                                             summary.get("time_to_target_s"))
+        measured.setdefault(protocol, {})[str(seed)] = {
+            **rates(final["steps"], final["bytes_sent"], final["time_s"], summary.get("time_to_target_s")), **summary["cards"],
+            "payload_mb_per_s": final["payload_bytes"] / final["time_s"] / 1e6,
+            "monitoring_mb_per_s": summary["monitoring_bytes"] / final["time_s"] / 1e6}
         file.write_text(json.dumps(measured, indent=1))
     return measured
 
@@ -130,14 +143,17 @@ def time_text(runs, limit):
 
 def print_table(condition, simulated, measured, winner):
     limit = condition["scenario"]["stop"]["seconds"]
-    print(f"\n| {condition['title']} | Steps/s, forecast | real | error | MB/s, forecast | real | error | Seconds to target, forecast | real |")
-    print("|---|" + "--:|" * 8)
+    print(f"\n| {condition['title']} | Steps/s, forecast | real | Cards, kB/s | forecast | report | payload | Leader's card, kB/s "
+          "| monitoring | Seconds to target, forecast | real |")
+    print("|---|" + "--:|" * 10)
     for protocol, name in NAMES.items():
-        cells = [name]
-        for key in "steps_per_s", "mb_per_s":
-            expected, real = mean(simulated[protocol], key), mean(measured[protocol], key)
-            cells += [f"{expected:.3g}", f"{real:.3g}", f"{100 * (expected / real - 1):+.0f} %"]
-        cells += [time_text(simulated[protocol], limit), time_text(measured[protocol], limit)]
+        expected, real = simulated[protocol], measured[protocol]
+        cards, leaders_card = mean(real, "cards_mb_per_s"), mean(real, "leaders_card_mb_per_s")
+        cells = [name, f"{mean(expected, 'steps_per_s'):.3g}", f"{mean(real, 'steps_per_s'):.3g}", f"{1e3 * cards:,.0f}",
+                 *(f"{100 * (mean(runs, key) / cards - 1):+.0f} %"
+                   for runs, key in [(expected, "mb_per_s"), (real, "mb_per_s"), (real, "payload_mb_per_s")]),
+                 f"{1e3 * leaders_card:,.0f}", f"{100 * (mean(real, 'monitoring_mb_per_s') / leaders_card - 1):+.0f} %",
+                 time_text(expected, limit), time_text(real, limit)]
         print("| " + " | ".join(cells) + " |")
     fastest = min(NAMES, key=lambda protocol: mean_time(measured[protocol], limit))
     print(f"\nThe forecast's winner: {NAMES.get(winner, 'none')}. The fastest over real TCP: {NAMES[fastest]}.")
@@ -156,8 +172,9 @@ def draw(results, path):
         for name, (simulated, measured) in results.items():
             for protocol in NAMES:
                 limit = CONDITIONS[name]["scenario"]["stop"]["seconds"]
-                point = [mean_time(runs, limit) if key == "time_to_target_s" else mean(runs, key)
-                         for runs in (measured[protocol], simulated[protocol])]
+                real_key = "cards_mb_per_s" if key == "mb_per_s" else key
+                point = [mean_time(runs, limit) if key == "time_to_target_s" else mean(runs, column)
+                         for runs, column in ((measured[protocol], real_key), (simulated[protocol], key))]
                 panel.plot(*point, shapes[name], color=colors[protocol], markersize=8, markerfacecolor="none", markeredgewidth=1.8)
                 values += point
         ends = [min(values) / 1.5, max(values) * 1.5]

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Simulates PCs as network namespaces on a user-space switch, or on the loopback if namespaces are not permitted."""
+import collections
 import csv
 import fcntl
 import heapq
@@ -70,6 +71,7 @@ class Switch(threading.Thread):
         self.firewalls = {}  # The protocols in which each PC receives only answers.
         self.translations = {}  # The private and the public address of each PC behind NAT.
         self.flows = set()  # The addresses and ports of the answers that datagrams have asked for.
+        self.carried = collections.Counter()  # The bytes of unicast packets, by the PCs at both ends.
         self.capture = None  # Set this to a list to record every packet.
         self.ports, self.holders, self.is_on = {}, {}, True
 
@@ -113,6 +115,11 @@ class Switch(threading.Thread):
         self.ip(name, "route add default dev lan0")
         self.translations[name] = private, public
         self.firewall([name])
+
+    def sent_bytes(self, name):
+        """Returns the counter of the PC's network card."""
+        lines = pathlib.Path(f"/proc/{self.holders[name].pid}/net/dev").read_text().splitlines()
+        return int(next(line for line in lines if "lan0:" in line).split(":")[1].split()[8])
 
     def cable(self, name):
         """Returns the cuts that unplug a PC."""
@@ -163,6 +170,8 @@ class Switch(threading.Thread):
                     continue
                 is_unicast = packet[0] == 2 and packet[5] in ports
                 receivers = [ports[packet[5]]] if is_unicast else ports.values()
+                if is_unicast:
+                    self.carried[names[tap], receivers[0][0]] += len(packet)
                 if names[tap] in self.observers or (is_unicast and receivers[0][0] in self.observers):
                     for _, to in receivers:
                         if to != tap:

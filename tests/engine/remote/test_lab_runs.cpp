@@ -403,8 +403,8 @@ private Q_SLOTS:
             RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 0);
             StatusReport detailed = reportOfB();
             detailed.balance = WeightBalance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
-            detailed.details = ObserverDetails{
-                {{2, 0}}, {0, 0, 0, 0}, {{2, {0.5, 0.5}}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{}}};
+            detailed.details =
+                ObserverDetails{{{2, 0}}, {{2, {0.5, 0.5}}}, 0, {{0.0, EventKind::rejoined, "", ""}}, {{}}};
             detailed.details->events.front().worker = 2;
             int rounds = 0;
             QVERIFY(rig.until([&] {

@@ -61,6 +61,21 @@ class Runs(unittest.TestCase):
             self.assertLessEqual(abs(b["clock_offset_ms"]), 2 * b["clock_error_ms"] + 50)
             c.assert_one_model()
 
+    @needs_lines
+    def test_the_reported_traffic_is_what_the_network_cards_count(self):
+        # With sparse updates of a small model, the payload is the least part of the traffic.
+        for settings in ["protocol.id=update-gossip", "protocol.density=0.03"], ["protocol.id=allreduce", "workers.count=6"]:
+            with self.subTest(settings), Cluster("ABC", lines=True) as c:
+                c.start("lab-factories", "stop.seconds=12", *settings, "dataset.partition={}", "workers.groups={}", "workers.names=[]")
+                before = sum(map(c.switch.sent_bytes, c.names))
+                summary = c.result()
+                counted = sum(map(c.switch.sent_bytes, c.names)) - before
+                counted -= summary["final_averaging"]["bytes"]
+                training, monitoring = summary["final"]["bytes_sent"], summary["monitoring_bytes"]
+                print(f"\ntraining {training}, payload {summary['final']['payload_bytes']}, monitoring {monitoring}, cards {counted}")
+                self.assertAlmostEqual((training + monitoring) / counted, 1, delta=0.25)
+                self.assertLess(monitoring, training)
+
     def test_round_robin_pushes_reach_every_pc_equally_often(self):
         with Cluster("ABC") as c:
             c.start({**LEARNING, "protocol": {"id": "gosgd-rr", "probability": 0.4}}, "workers.count=3", "stop.steps=900",

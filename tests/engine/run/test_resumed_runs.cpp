@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: property threads
+#include "engine/core/checksum.h"
+#include "engine/core/platform/atomic_file.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/scenario/fields.h"
@@ -70,6 +72,7 @@ private Q_SLOTS:
     void messagesMayCarryEmptyParts();
     void anObserverOfAResumedRunGetsTheWholeHistory();
     void aFinishedRunIsLeftAlone();
+    void aRunOfVersion3IsRefusedAndLeftIntact();
     void theDatasetMayMoveButNotChange();
     void aLimitThatShapesTheLearningRateCannotChange();
     void aFileSavedByAnotherProgramIsRefusedAndLeftIntact_data();
@@ -217,6 +220,22 @@ void TestResumedRuns::aFinishedRunIsLeftAlone()
     }
     compare(filesIn(folder()), files);
     QCOMPARE(refusal(scenarioFrom(kTraining, {"stop.steps=204"})), std::string());  // Fewer extra steps than workers.
+}
+
+/// Its traffic would have two meanings.
+void TestResumedRuns::aRunOfVersion3IsRefusedAndLeftIntact()
+{
+    startRun(scenarioFrom(kTraining, {"stop.steps=203"}), {.folder = folder(), .threads = 1})->wait();
+    const std::string path = folder() + "/checkpoint/state";
+    std::string state = contentOf(path).toStdString();
+    state.resize(state.find("checkpoint of version 4") - sizeof(std::size_t));
+    const std::uint32_t sum = checksum(state);
+    state.append(reinterpret_cast<const char*>(&sum), sizeof(sum));
+    QVERIFY(platform::writeFileAtomically(path, state));
+    const CsvFiles files = filesIn(folder());
+
+    QVERIFY(refusal(scenarioFrom(kTraining, {"stop.steps=400"})).find("earlier version") != std::string::npos);
+    compare(filesIn(folder()), files);
 }
 
 void TestResumedRuns::theDatasetMayMoveButNotChange()

@@ -225,7 +225,7 @@ void LabRun::addLessonTimeSeries(const Record& record)
 {
     if (!m_formulas) {
         m_formulas = lessonFormulas(scenario);
-        m_modelBytes = modelBytes(scenario, dataset, 0, 0).value_or(0.0);
+        m_modelBytes = modelBytes(scenario, dataset).value_or(0.0);
     }
     const double timeS = record.metrics.timeS;
     for (const auto& [metric, value] : lessonTimeSeriesAt(scenario, *m_firstMetrics, record, m_modelBytes)) {

@@ -151,7 +151,7 @@ bool AdaptiveProbability::hasToken(const Worker& worker)
     if (m_options.kind != Kind::tokens) {
         return true;
     }
-    const auto bytes = double(worker.run().modelBytes + kWeightBytes + kHeaderBytes);
+    const double bytes = messageTrafficBytes(double(worker.run().modelBytes + kWeightBytes));
     // The difference can be negative, because threads read the live clock before they take the lock.
     const double passedS = std::max(0.0, worker.nowS() - m_earnedS);
     m_tokens = std::min(double(m_options.capacity), m_tokens + passedS * m_options.bytesPerS() / bytes);

@@ -93,7 +93,7 @@ ProtocolState GoSgd::state() const
 ExpectedTraffic GoSgd::traffic(const Options& options, const TrafficInputs& run)
 {
     const double bytes = double(run.modelBytes) + double(kWeightBytes);
-    const double affordablePerStep = options.bytesPerS() * run.stepS / (bytes + double(kHeaderBytes));
+    const double affordablePerStep = options.bytesPerS() * run.stepS / messageTrafficBytes(bytes);
     const bool isByBudget =
         options.kind == AdaptiveProbability::Kind::tokens && affordablePerStep > 0.0 && options.probability > 0.0;
     const double pushesPerStep = isByBudget ? std::min(affordablePerStep, options.maximum) : options.probability;

@@ -214,10 +214,8 @@ public:
         if (m_weight) {
             archive.bounded(*m_weight, 0.0, kMaxWeight);
         }
-        if (archive.optionalSection("work of the rule")) {
-            serializeBudget(archive);
-            archive(m_gotMessages, m_changedModel);
-        }
+        serializeBudget(archive);
+        archive(m_gotMessages, m_changedModel);
         setVectorSize(archive.arrayPool().arraySize());
         try {
             serializeData(archive);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/compression.h"
-#include "engine/run/metrics/traffic.h"
 #include "tests/support/protocol_rig.h"
 
 #include <QTest>
@@ -133,10 +132,6 @@ void TestCompression::wireSizesFollowTheCompression()
     QCOMPARE(wireBytes(1000, Compression::int8), std::size_t(1000 + 4 * 4));
     QCOMPARE(wireBytes(256, Compression::int8), std::size_t(260));
     QCOMPARE(wireBytes(0, Compression::int8), std::size_t(0));
-
-    Scenario training;  // Without its dataset, the size of the model follows from that of the messages.
-    training.network.compression = Compression::int8;
-    QCOMPARE(modelBytes(training, nullptr, 260 + kHeaderBytes, 1).value_or(0.0), 1024.0);
 }
 
 void TestCompression::topKKeepsTheLargestValues()
@@ -174,7 +169,7 @@ void TestCompression::trafficCountsTheCompressedSize()
             rig.serial.round(nullptr);
         }
         const Network::Totals totals = rig.group.network().totals();
-        bytes[compression] = double(totals.bytes) - double(totals.sent) * (kHeaderBytes + (id == "gosgd" ? 8.0 : 0.0));
+        bytes[compression] = double(totals.payloadBytes) - double(totals.sent) * (id == "gosgd" ? 8.0 : 0.0);
     }
     // Each chunk of 37 or 38 values has its own quantization block.
     const double shareOfInt8 = id == "allreduce" ? 41.5 / 150.0 : 308.0 / 1200.0;

@@ -285,21 +285,26 @@ void TestNetwork::everyMessageIsCounted()
     Network network({}, 3, 1);
     for (int i = 0; i < 5; ++i) {
         network.depart(0, 1, 100, 0.0);
+        network.countTraffic(0, 1, 100);
     }
     network.depart(2, 0, 50, 0.0);
-    network.deliver(0, 1, 100);
+    network.countTraffic(2, 0, 50);
+    network.deliver(0, 1);
     network.countLost(0, 1);
     const Network::Totals totals = network.totals();
     QCOMPARE(totals.sent, 6U);
     QCOMPARE(totals.delivered, 1U);
     QCOMPARE(totals.lost, 1U);
-    QCOMPARE(totals.bytes, 550U);
+    // A message and its receipt are one packet each, and TCP acknowledges both.
+    constexpr std::uint64_t kOverhead = 310 + 155 + 4 * 66;
+    QCOMPARE(totals.payloadBytes, 550U);
+    QCOMPARE(totals.bytes, 550 + 6 * kOverhead);
     const auto rows = network.exchanges();
     QCOMPARE(rows.size(), std::size_t(2));
     QCOMPARE(rows[0].sent, 5U);
-    QCOMPARE(rows[0].bytes, 500U);
-    QCOMPARE(network.bytesByReplica(),
-             (std::vector<std::uint64_t>{500, 100, 50}));  // nothing has reached replica 0 yet
+    QCOMPARE(rows[0].payloadBytes, 500U);
+    QCOMPARE(rows[0].bytes, 500 + 5 * kOverhead);
+    QCOMPARE(network.bytesByReplica(), (std::vector<std::uint64_t>{totals.bytes, 500 + 5 * kOverhead, 50 + kOverhead}));
 }
 
 void TestNetwork::busyTimeIsThatOfTheBusiestPart()
@@ -327,7 +332,8 @@ void TestNetwork::manyReplicasAreCountedBySender()
     Network network({}, 2000, 1);
     for (const int to : {1, 2, 1999}) {
         (void)network.depart(0, to, 100, 0.0);
-        network.deliver(0, to, 100);
+        network.countTraffic(0, to, 100);
+        network.deliver(0, to);
     }
     const std::vector<ExchangeRow> rows = network.exchanges();
     QCOMPARE(rows.size(), std::size_t(1));
@@ -335,7 +341,7 @@ void TestNetwork::manyReplicasAreCountedBySender()
     QVERIFY(rows[0].to == kAllPeers);
     QVERIFY(rows[0].sent == 3);
     QVERIFY(rows[0].delivered == 3);
-    QVERIFY(rows[0].bytes == 300);
+    QVERIFY(rows[0].payloadBytes == 300);
 }
 
 void TestNetwork::theServersQueueCountsArrivedButUnhandledMessages()

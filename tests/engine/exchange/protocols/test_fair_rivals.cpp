@@ -41,7 +41,7 @@ void TestFairRivals::collectivesTakeTheTextbookTime()
     constexpr int kRounds = 5;
     for (const double latencyS : {0.0, 0.002, 0.05}) {
         const auto linkS = [](double values) {
-            const double bytes = 4.0 * values + 64.0;
+            const double bytes = 4.0 * values + 310.0;
             return 8.0 * (bytes + 66.0 * std::ceil(bytes / 1448.0)) / 100e6;
         };
         std::map<Collective, double> expectedS{
@@ -58,7 +58,7 @@ void TestFairRivals::collectivesTakeTheTextbookTime()
             scenario.stop.steps = kCount * (kRounds + 1);
             SimulatedRig rig(scenario);
             rig.runTo(kRounds * (0.01 + roundS) + 0.005);
-            QCOMPARE(double(rig.group.network().totals().bytes),
+            QCOMPARE(double(rig.group.network().totals().payloadBytes),
                      kCount * kRounds * expectedTraffic(scenario, kValues).bytes);
             rig.runTo(100.0);
             QVERIFY(std::abs(rig.simulated.now() - kRounds * (0.01 + roundS) - 0.01) < 1e-6);

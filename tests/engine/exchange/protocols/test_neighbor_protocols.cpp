@@ -268,7 +268,7 @@ void TestNeighborProtocols::chocoNeverSelectsPadding()
     serial.round(nullptr);
     const Network::Totals after = serial.group().network().totals();
     QCOMPARE(after.sent - before.sent, std::uint64_t(kNodes * (kNodes - 1)));
-    QCOMPARE((after.bytes - before.bytes) / (after.sent - before.sent), std::uint64_t(payload + kHeaderBytes));
+    QCOMPARE((after.payloadBytes - before.payloadBytes) / (after.sent - before.sent), std::uint64_t(payload));
 }
 
 void TestNeighborProtocols::chocoSkipsOnlyTheLateNeighbor()

@@ -163,14 +163,14 @@ void TestProtocolInvariants::aStepSendsTheExpectedNumberOfMessages()
     const Network::Totals totals = rig.group.network().totals();
     const auto steps = double(rig.group.stepsDone());
     const double weights = id == "gosgd" || id == "gosgd-rr" || id == "push-sum" ? 8.0 : 0.0;
-    const double payload = double(totals.bytes) - double(totals.sent) * (kHeaderBytes + weights);
+    const double payload = double(totals.payloadBytes) - double(totals.sent) * weights;
     const double measured = double(totals.sent) / steps;
     const double measuredNumbers = payload / (4.0 * kDimension * steps);
     QVERIFY2(std::abs(measured - messages) <= 0.03 * messages, qPrintable(QString::number(measured)));
     QVERIFY2(std::abs(measuredNumbers - numbers) <= 0.03 * numbers, qPrintable(QString::number(measuredNumbers)));
     const ExpectedTraffic expected = expectedTraffic(rig.scenario, kDimension);
     QVERIFY2(std::abs(expected.messages - messages) < 1e-9, qPrintable(QString::number(expected.messages)));
-    const double bytes = messages * (kHeaderBytes + weights) + numbers * 4.0 * kDimension;
+    const double bytes = messages * weights + numbers * 4.0 * kDimension;
     QVERIFY2(std::abs(expected.bytes - bytes) < 1e-6, qPrintable(QString::number(expected.bytes)));
 }
 
@@ -205,8 +205,9 @@ void TestProtocolInvariants::trafficIsAsExpectedOnEveryGraph()
     const double bytes = double(totals.bytes) / steps;
     QVERIFY2(std::abs(messages - expected.messages) <= 0.05 * messages,
              qPrintable(QStringLiteral("%1, expected %2").arg(messages).arg(expected.messages)));
-    QVERIFY2(std::abs(bytes - expected.bytes) <= 0.05 * bytes,
-             qPrintable(QStringLiteral("%1 bytes, expected %2").arg(bytes).arg(expected.bytes)));
+    const double expectedBytes = expected.trafficBytes(scenario.network);
+    QVERIFY2(std::abs(bytes - expectedBytes) <= 0.05 * bytes,
+             qPrintable(QStringLiteral("%1 bytes, expected %2").arg(bytes).arg(expectedBytes)));
 }
 
 void TestProtocolInvariants::theSumIsPreservedWithoutLoss_data()

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/checksum.h"
 #include "engine/run/clocks/simulated_scheduler.h"
 #include "tests/support/protocol_rig.h"
 #include "tests/support/seeds.h"
@@ -167,7 +166,6 @@ private Q_SLOTS:
     void aLinkInOneDirectionCarriesNoStaleWeight();
     void aWorkerThatIsCutOffTrainsOnItsOwn();
     void aCheckpointKnowsWhichWorkersAreBehind();
-    void aCheckpointWithoutThatKnowledgeStillLoads();
 };
 
 void TestRestarts::noProtocolLosesTrainingToARestart_data()
@@ -251,23 +249,6 @@ void TestRestarts::aCheckpointKnowsWhichWorkersAreBehind()
     resumed.runTo(25.0);
     QVERIFY(resumed.lowestLevel() > kTrained);
     QVERIFY(toBytes(resumed.simulated) == toBytes(whole.simulated));
-}
-
-/// Version 3.0 wrote the same state without its last section.
-void TestRestarts::aCheckpointWithoutThatKnowledgeStillLoads()
-{
-    const Scenario scenario = vectorScenario(Workload::averaging, kWorkers, 4, 0.5, 1);
-    SerialRig original(scenario);
-    original.serial.round(nullptr);
-    std::string bytes = toBytes(original.group);
-    bytes.resize(bytes.find("restarts and obstacles") - sizeof(std::size_t));
-    const std::uint32_t sum = checksum(bytes);
-    bytes.append(reinterpret_cast<const char*>(&sum), sizeof(sum));
-    SerialRig resumed(scenario);
-    Archive saved = Archive::forLoading(bytes);
-    saved(resumed.group);
-    QVERIFY(saved.end());
-    QVERIFY(models(resumed) == models(original));
 }
 
 QTEST_GUILESS_MAIN(TestRestarts)

@@ -166,7 +166,7 @@ private Q_SLOTS:
             QCOMPARE(spread(models(rig)), 0.0);
             std::map<std::size_t, SparseVector> updates;
             rig.serial.visitMessagesInFlight([&](const RoutedMessage& message) {
-                bytes += message.code->size() + kHeaderBytes;
+                bytes += message.code->size();
                 updates[std::size_t(message.from)] = *decodeSparse(*message.code, kDimension);
             });
             QCOMPARE(updates.size(), sent.size());
@@ -179,7 +179,7 @@ private Q_SLOTS:
                     residual, [limit = update.step / 2.0F + 1e-3F](float value) { return std::abs(value) <= limit; }));
             }
         }
-        QCOMPARE(rig.group.network().totals().bytes, bytes);
+        QCOMPARE(rig.group.network().totals().payloadBytes, bytes);
     }
 
     void fullDensityIsAllReduce()

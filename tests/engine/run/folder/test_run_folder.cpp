@@ -167,7 +167,8 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
             "\uFEFFtime_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,averaged_model_accuracy,"
             "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
             "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
-            "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores\n"));
+            "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores,"
+            "payload_bytes\n"));
     QCOMPARE(content("workers.csv"),
              QByteArray("\uFEFFtime_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
                         "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
@@ -382,9 +383,9 @@ void TestRunFolder::tablesReadWhatTheyWrite()
     QVERIFY(!table.parse(fields));
     QVERIFY(!table.parse({"nan", "north", "0", "0.25", ""}));
     QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25", ""}));
-    QVERIFY(table.isHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy"}));
-    QVERIFY(!table.isHeader({"time_s", "group", "workers", "test_accuracy"}));
-    QVERIFY(!table.isHeader({"time_s", "group", "workers", "balanced_accuracy", "test_accuracy"}));
+    QVERIFY(table.forHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy"}));
+    QVERIFY(!table.forHeader({"time_s", "group", "workers", "test_accuracy"}));
+    QVERIFY(!table.forHeader({"time_s", "group", "workers", "balanced_accuracy", "test_accuracy"}));
 }
 
 void TestRunFolder::resumingTruncatesTheLedger()

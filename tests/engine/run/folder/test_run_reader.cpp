@@ -2,6 +2,7 @@
 // Labels: threads
 #include "datasets/import/import.h"
 #include "engine/exchange/network/event_format.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/scenario/effective_settings.h"
@@ -9,6 +10,7 @@
 #include "tests/support/run_files.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -85,6 +87,8 @@ private Q_SLOTS:
     void whatAWatcherGotIsReadBack();
     void aFolderWithOtherColumnsIsRefused();
     void theServerHasOneName();
+    void aFolderOfVersion3HasNoPayload();
+    void aCutLinkCarriesOnlyHeartbeats();
     void faultsAreParsedBackFromEvents();
     void aTornLastLineIsLeftOut();
     void aDamagedLineEndsItsFileWithAWarning();
@@ -174,6 +178,35 @@ void TestRunReader::theServerHasOneName()
     QVERIFY2(written.contains("\n0,server,"), written.constData());
     QVERIFY2(written.contains("\nserver,1,"), written.constData());
     QCOMPARE(pairsOf(), expected);
+}
+
+void TestRunReader::aFolderOfVersion3HasNoPayload()
+{
+    const ObservedRun observedRun(scenarioWithFaults());
+    const MetricsRow& end = observedRun.summary.final.metrics;
+    QVERIFY(end.payloadBytes > 0.0 && end.payloadBytes < double(end.bytesSent));
+    QCOMPARE(readRunFolder(observedRun.folder)->records.back().metrics.payloadBytes, end.payloadBytes);
+    for (const char* table : {"metrics.csv", "exchanges.csv"}) {
+        QString text = QString::fromUtf8(contentOf(observedRun.folder + "/" + table));
+        observedRun.write(table, text.replace(QRegularExpression(",[^,\n]*\n"), "\n").toUtf8());
+    }
+    observedRun.write("summary.json",
+                      contentOf(observedRun.folder + "/summary.json").replace("payload_bytes", "unknown"));
+
+    const auto read = readRunFolder(observedRun.folder);
+    QVERIFY(read && read->readWarnings.empty() && read->summary && !read->exchanges.empty());
+    QCOMPARE(read->records.back().metrics.bytesSent, end.bytesSent);
+    QVERIFY(!read->records.back().metrics.payloadBytes);
+}
+
+void TestRunReader::aCutLinkCarriesOnlyHeartbeats()
+{
+    const Scenario scenario = scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
+        "workers": {"count": 2, "groups": {"A": [0], "B": [1]}}, "protocol": {"id": "allreduce"}, "stop": {"seconds": 5},
+        "faults": [{"at_s": 0, "kind": "partition", "groups": ["A", "B"]}]})");
+    const MetricsRow end = ObservedRun(scenario).summary.final.metrics;
+    QVERIFY(end.messagesSent > 0 && end.payloadBytes == 0.0);
+    QCOMPARE(end.bytesSent, std::uint64_t(end.timeS * heartbeatBytesPerS(scenario)));
 }
 
 void TestRunReader::faultsAreParsedBackFromEvents()

@@ -384,7 +384,8 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
             network.countLost(i % 4, (i + 1) % 4);
         } else {
             network.arrive(i % 4, (i + 1) % 4, departure);
-            network.deliver(i % 4, (i + 1) % 4, 1000);
+            network.countTraffic(i % 4, (i + 1) % 4, 1000);
+            network.deliver(i % 4, (i + 1) % 4);
         }
     }
     Network again(NetworkSpec{}, 4, 9);

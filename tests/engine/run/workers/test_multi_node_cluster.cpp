@@ -403,7 +403,7 @@ private Q_SLOTS:
         }
         double share = 0.0;
         for (const auto& part : rig.parts) {
-            share += double(part->group.network().totals().bytes) / double(whole.group.network().totals().bytes);
+            share += double(part->group.network().totals().sent) / double(whole.group.network().totals().sent);
         }
         // Offers can cross only between nodes, and the rejection of an offer carries no model.
         const double least = rig.scenario.protocol.id == "ad-psgd" ? 0.85 : 0.95;

@@ -179,8 +179,9 @@ void TestSimulatedClock::messagesIncurLatencyAndQueueOnTheLink()
         }
     }
     QVERIFY(arrived.size() > 8);
-    const double bytes = double(rig.group.network().totals().bytes) / double(rig.group.network().totals().sent);
-    QVERIFY(bytes >= 4064.0);
+    const Network::Totals totals = rig.group.network().totals();
+    const double bytes = double(totals.payloadBytes) / double(totals.sent) + 310.0;
+    QVERIFY(bytes >= 4310.0);
     const double transmissionS = 8.0 * (bytes + 3 * 66) / 2e6;  // Each of the three packets has headers.
     for (std::size_t k = 0; k < arrived.size(); ++k) {
         QVERIFY(std::abs(arrived[k].sentS - 0.01 * double(k + 1)) < 1e-9);

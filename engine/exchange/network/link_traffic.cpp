@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/network/link_traffic.h"
+
+#include "engine/exchange/network/tcp_connection.h"
+
+namespace gossip {
+
+namespace {
+
+// These are the sizes of the transport's own messages, with their framing and encryption.
+constexpr double kReceiptBytes = 155.0;
+constexpr double kKeepAliveBytes = 105.0;
+constexpr double kReportBytes = 190.0;
+constexpr double kReportBytesPerOwnReplica = 95.0;
+constexpr double kReportBytesPerReplica = 8.0;
+
+/// A PC has two connections to each other one, and sends a keep-alive on both of them twice a second.
+constexpr double kKeepAlivesPerS = 4.0;
+
+}  // namespace
+
+double messageTrafficBytes(double payloadBytes, double packetLoss)
+{
+    const double firstAttemptBytes = tcpTrafficBytes(payloadBytes + kHeaderBytes) + tcpTrafficBytes(kReceiptBytes);
+    return firstAttemptBytes / (1.0 - packetLoss);
+}
+
+double heartbeatBytesPerS(const NodesSpec& nodes, int pcs, int replicas)
+{
+    if (pcs < 2) {
+        return 0.0;
+    }
+    const double ownReplicas = double(replicas) / pcs;
+    const double reportBytes =
+        kReportBytes + kReportBytesPerOwnReplica * ownReplicas + kReportBytesPerReplica * replicas;
+    const double reportsPerS = 1e3 / nodes.heartbeatMs;
+    const double bytesPerLink =
+        kKeepAlivesPerS * tcpTrafficBytes(kKeepAliveBytes) + reportsPerS * tcpTrafficBytes(reportBytes);
+    return pcs * (pcs - 1) * bytesPerLink;
+}
+
+}  // namespace gossip
