@@ -153,7 +153,10 @@ LocalizedText dataSentNote(const Scenario& scenario, const Summary& summary)
     if (modelBytes > 0.0) {
         allReduce = allReduceTrafficBytes(scenario, modelBytes, last);
     }
-    const bool isAllReduce = scenario.protocol.id == "allreduce";
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    // Its sparse relative has a rate, which is the density.
+    const bool isAllReduce =
+        protocol.family == ProtocolFamily::allReduce && exchangeRateParameter(protocol.id) == nullptr;
     // On real PCs, the messages that stay on a PC are no traffic, which the estimate does not know.
     const bool sharesPcs =
         scenario.clock == Clock::distributed && std::ssize(scenario.nodes.hosts) < scenario.workers.count;

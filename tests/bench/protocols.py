@@ -41,7 +41,8 @@ def tune_and_compare(cli, settings, folder):
         return {"name": NAMES[point["protocol"]], "set": {**values_of(point), "evaluation.every_s": every_s, "recording.every_s": every_s}}
 
     # Without a validation set, the target is timed on the test data.
-    comparison = {**task, "set": [*task["set"], "dataset.split.validation_share=0"], "seeds": SEEDS, "variants": list(map(variant, tuned))}
+    shared = [setting for setting in task["set"] if not setting.startswith("training.running_average")]
+    comparison = {**task, "set": [*shared, "dataset.split.validation_share=0"], "seeds": SEEDS, "variants": list(map(variant, tuned))}
     result = {**compare(cli, comparison, folder / "result"), "comparison": comparison}
     for row, found in zip(result["variants"], tuned):
         row.update({key: found[key] for key in TUNED_COLUMNS}, has_average=values_of(found).get("training.running_average", True))

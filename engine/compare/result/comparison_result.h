@@ -153,7 +153,7 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
 /// told about their network. Empty if there is no such finalist yet.
 Settings settingsOfFinalist(const ComparisonResult& result, int item);
 
-/// Like settingsOfFinalist(), but for the Lab, which knows the network and the step time. It is fair to any rival: each
+/// Like settingsOfFinalist(), but for the Lab, which already has the step time. It is fair to any rival: each
 /// compared protocol gets its own recommended values, and the others keep theirs.
 Settings settingsForRace(const ComparisonResult& result, int item);
 

@@ -25,10 +25,14 @@ const VariantResult* finalistOfItem(const ComparisonResult& result, int item)
     return nullptr;
 }
 
-/// Adds the tuned values of \p run to \p values, in such a way that they apply only to its protocol.
-void addAsOverrides(Json& values, const Trial& run)
+/// Adds the tuned values and the collective of \p variant to \p values, so that they apply only to its protocol.
+void addAsOverrides(Json& values, const VariantResult& variant)
 {
-    const Json tuned = compare::tunedValuesByKey(run);
+    const Trial& run = variant.firstRun;
+    Json tuned = compare::tunedValuesByKey(run);
+    if (!variant.collective.empty()) {
+        tuned[kCollectiveKey] = variant.collective;
+    }
     for (const auto& [key, value] : tuned.items()) {
         const std::string name = key.substr(key.find('.') + 1);
         values["protocol_overrides." + run.protocol + "." + name] = value;
@@ -107,10 +111,10 @@ Settings settingsForRace(const ComparisonResult& result, int item)
     Json values = compare::trialValues(result.plan, compare::untunedTrial(result.plan, finalist->firstRun.variant));
     for (const VariantResult& rival : result.variants) {
         if (rival.variant.protocol != finalist->variant.protocol) {
-            addAsOverrides(values, rival.firstRun);
+            addAsOverrides(values, rival);
         }
     }
-    addAsOverrides(values, finalist->firstRun);
+    addAsOverrides(values, *finalist);
     return compare::settingsOf(values);
 }
 

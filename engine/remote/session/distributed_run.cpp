@@ -117,7 +117,8 @@ bool DistributedRun::savesTraffic(double nowS) const
 {
     constexpr double kMaxIntervals = 3.5;
     const double intervalS = evaluationIntervalS(scenario(), {}, 0.0);
-    if (!m_session->isObserver() || nowS - m_evaluatedS > kMaxIntervals * intervalS) {
+    const bool fetchesModels = m_session->isObserver() && m_engine->setup().net;
+    if (!fetchesModels || nowS - m_evaluatedS > kMaxIntervals * intervalS) {
         return false;
     }
     return m_session->isSnapshotTooCostly(m_engine->scheduler().group().trafficBytes(nowS));

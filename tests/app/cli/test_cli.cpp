@@ -378,8 +378,8 @@ void TestCli::listsAreComplete()
 
 void TestCli::aRunReportsItsExpectedTraffic()
 {
-    // Two all-reduce workers make 100 steps each. Each step sends 2 chunks: half of a 40-byte model and a 64-byte
-    // header.
+    // Two all-reduce workers make 100 steps each. Each step sends 2 chunks: half of a 40-byte model, and 729 bytes of
+    // headers and acknowledgments. The run lasts a second, in which each worker sends 1,814 bytes of heartbeats.
     const char* scenario =
         R"({"schema_version": 1, "workload": "averaging", "workload_options": {"dimension": 10}, "clock": "simulated",
         "workers": {"count": 2, "step_ms": 10}, "protocol": {"id": "allreduce"}, "stop": {"steps": 200}})";
@@ -387,7 +387,8 @@ void TestCli::aRunReportsItsExpectedTraffic()
     QCOMPARE(cli({"run", "two.json", "--quiet", "--out", "two"}).code, 0);
     const auto summary = jsonFile(QStringLiteral("two/summary.json"));
     QCOMPARE(summary[QStringLiteral("expected_messages")].toDouble(), 400.0);
-    QCOMPARE(summary[QStringLiteral("expected_bytes")].toDouble(), 33600.0);
+    QCOMPARE(summary[QStringLiteral("expected_bytes")].toDouble(), 400 * (20 + 729) + 2 * 1814.0);
+    QCOMPARE(summary[QStringLiteral("final")][QStringLiteral("payload_bytes")].toDouble(), 400 * 20.0);
 }
 
 void TestCli::terminalSummaryAndCsvAgree()

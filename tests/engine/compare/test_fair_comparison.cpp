@@ -210,7 +210,7 @@ void TestFairComparison::matchedTrafficAccountsForWaiting()
 
 void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
 {
-    for (const double budget : {100e3, 103e3}) {
+    for (const double budget : {264e3, 272e3}) {
         const ComparisonResult result = compared(
             {.scenario = documentFrom(kDigitRun), .protocols = {"gosgd-rr", "local-sgd"}, .trafficBudgets = {budget}});
         QVERIFY(result.hasWinner && result.leader == 1U && std::abs(result.variants[1].score->mean - 0.82) < 0.025);

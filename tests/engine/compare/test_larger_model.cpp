@@ -103,7 +103,8 @@ void TestLargerModel::thePaceMatchesAHandCalculation()
     QVERIFY(isNear(gossip.pace.neededMbps, 836.5, 0.01));
     // Pushes that meet at a receiver share its link, so the links are not always full.
     QVERIFY(*gossip.pace.stepsPerExchange > 1000.0 && *gossip.pace.stepsPerExchange < 1800.0);
-    QVERIFY(isNear(gossip.pace.bytesPerS, 4 * 100e6 / (0.1 * *gossip.pace.stepsPerExchange), 0.02));
+    // With their acknowledgments, the packets are 107 MB.
+    QVERIFY(isNear(gossip.pace.bytesPerS, 4 * 106.8e6 / (0.1 * *gossip.pace.stepsPerExchange), 0.02));
 
     const VariantResult& localSgd = result.variants[1];
     QVERIFY(isNear(localSgd.pace.stepsPerS, 10.0 / 157.8, 0.03));

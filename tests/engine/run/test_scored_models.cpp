@@ -34,7 +34,7 @@ namespace {
 using Settings = std::vector<std::string>;
 
 constexpr std::uint64_t kModelBytes = 4 * (16 * 2 + 2);
-constexpr std::uint64_t kHeader = 64;
+constexpr std::uint64_t kHeader = 310 + 155 + 4 * 66;  // With the receipt, and the headers of four packets.
 const std::string kPartition = R"(faults=[{"at_s": 0.35, "kind": "partition", "groups": [[0, 1, 2], [3]]}])";
 
 /// Returns noisy 4 × 4 images, in which the defects are brighter.
@@ -195,7 +195,8 @@ void TestScoredModels::trainingAloneReportsNothingOfTheAverage()
         QVERIFY(isClose(run.summary.score, accuracy));
         QVERIFY(isClose(run.summary.final.metrics.testAccuracy, accuracy));
         QVERIFY(isClose(run.summary.final.metrics.testLoss, loss));
-        QCOMPARE(run.summary.totalBytes(), std::uint64_t{0});
+        QCOMPARE(run.summary.final.metrics.payloadBytes, std::optional(0.0));
+        QCOMPARE(run.summary.finalAveraging.bytes, std::uint64_t{0});
         QVERIFY(run.summary.warnings.empty());
 
         QCOMPARE(run.files.summary->evaluatedWorker, std::optional(0));
@@ -390,9 +391,9 @@ void TestScoredModels::theFinalAveragingTakesTheFasterWay()
     // At 8 Mbit/s a byte takes 1 µs, and a packet has 66 bytes of headers. The ring has six rounds of a quarter of the
     // model, and the star two of three whole ones.
     Scenario scenario = smallScenario({"network.bandwidth_mbps=8"});
-    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 6 * (0.002 + 1.000064 + 691 * 66e-6)));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 6 * (0.002 + 1.00031 + 691 * 66e-6)));
     scenario.network.latencyMs = 5000;
-    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1000).seconds, 2 * (5.0 + 3 * (4064 + 3 * 66) * 1e-6)));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1000).seconds, 2 * (5.0 + 3 * (4310 + 3 * 66) * 1e-6)));
     // Slow start sends the 28 packets of this model in two round trips, which the star also pays twice.
     scenario.network.bandwidthMbps = 0;
     QVERIFY(isClose(finalAveraging(scenario.network, 8, 10'000).seconds, 2 * 15.0));
@@ -401,12 +402,12 @@ void TestScoredModels::theFinalAveragingTakesTheFasterWay()
 void TestScoredModels::centralizedTrainingPaysForTheUpload()
 {
     const SmallRun run({"protocol.id=pooled"});
-    QCOMPARE(run.summary.totalBytes(), std::uint64_t{(96 + 64) * 16});
+    QCOMPARE(run.summary.totalBytes(), std::uint64_t{(96 + 64) * 16 + 3 * 66});
     QCOMPARE(run.summary.bytesToTarget, std::optional(run.summary.totalBytes()));
     QVERIFY(isClose(run.summary.dataUpload.seconds, 0.002 + (2560 + 2 * 66) * 8e-6));
     Dataset fromFiles = *brightDefects();
     fromFiles.sourceBytes = 12345;
-    QCOMPARE(dataUpload({}, fromFiles).bytes, std::uint64_t{12345});
+    QCOMPARE(dataUpload({}, fromFiles).bytes, std::uint64_t{12345 + (9 + 5) * 66});
 }
 
 void TestScoredModels::damagedPredictionsAreRefused()

@@ -101,18 +101,18 @@ void TestAdaptation::networkModeFillsEachWorkersLink()
 {
     Scenario scenario =
         scenarioOf("gosgd", {{"probability", 0.02}, {"adapt", kNetwork}, {"p_max", 1.0}}, Workload::randomWalk, 3);
-    scenario.network.bandwidthMbps = 0.001;  // With 66 of headers, 96 + 8 + 64 bytes take 1.872 s. A step takes one.
+    scenario.network.bandwidthMbps = 0.002;  // With 66 of headers, 96 + 8 + 310 bytes take 1.92 s. A step takes one.
     SerialRig rig(scenario);
     for (const WorkerRow& row : rowsAfter(rig, 300)) {
-        QVERIFY2(std::abs(*row.probability - 0.8 / 1.872) < 0.01, qPrintable(QString::number(*row.probability)));
+        QVERIFY2(std::abs(*row.probability - 0.8 / 1.92) < 0.01, qPrintable(QString::number(*row.probability)));
     }
     // One worker's link is four times slower. That worker lowers its probability, and the others hardly change theirs.
     Fault narrow = faultOf(FaultKind::link);
     narrow.workers = {2};
-    narrow.bandwidthMbps = 0.00025;
+    narrow.bandwidthMbps = 0.0005;
     rig.serial.applyCommand(narrow);
     const std::vector<WorkerRow> rows = rowsAfter(rig, 600);
-    QVERIFY2(std::abs(*rows[2].probability - 0.2 / 1.872) < 0.02, qPrintable(QString::number(*rows[2].probability)));
+    QVERIFY2(std::abs(*rows[2].probability - 0.2 / 1.92) < 0.02, qPrintable(QString::number(*rows[2].probability)));
     QVERIFY(*rows[0].probability > 0.3);
 }
 

@@ -167,8 +167,8 @@ void TestGosgdRoundRobin::aCommandChangesTheRateAtOnce()
 
 void TestGosgdRoundRobin::aBusyLinkCostsNoReceiverItsTurn()
 {
-    // A message of 186 bytes with all headers occupies the link for three steps, which is also the number of receivers.
-    const DriftingRig rig = runInTurn({"network.bandwidth_mbps=0.0496", "stop.seconds=20"});
+    // A message of 432 bytes with all headers occupies the link for three steps, which is also the number of receivers.
+    const DriftingRig rig = runInTurn({"network.bandwidth_mbps=0.1152", "stop.seconds=20"});
     std::map<int, int> pushesTo;
     for (const MessageTrace& push : pushesOf(rig, 0)) {
         if (push.sentS > 10.0) {  // By then, the send windows are full.
@@ -297,10 +297,10 @@ void TestGosgdRoundRobin::averagingEndsAtTheMeanOnEveryGraph()
 
 void TestGosgdRoundRobin::aTrafficCapHolds()
 {
-    constexpr double kPerSecond = 5.0;  // Messages of 120 bytes.
+    constexpr double kPerSecond = 5.0;  // Each message is 785 bytes of traffic.
     for (const char* probability : {"protocol.probability=0.001", "protocol.probability=1"}) {
         const DriftingRig rig =
-            runInTurn({probability, "protocol.adapt=tokens", "protocol.budget_mb_per_h=2.16", "stop.seconds=10"});
+            runInTurn({probability, "protocol.adapt=tokens", "protocol.budget_mb_per_h=14.13", "stop.seconds=10"});
         const std::vector<MessageTrace> pushes = pushesOf(rig, 0);
         QVERIFY(double(pushes.size()) > 0.85 * kPerSecond * 10.0);
         for (std::size_t t = 0; t < pushes.size(); ++t) {

@@ -93,10 +93,10 @@ void TestRecentProtocols::dilocoWorkersAgreeAgainAfterFaults()
 
 void TestRecentProtocols::aBudgetIsNeverExceeded()
 {
-    constexpr double kPerSecond = 5.0;  // messages of 120 bytes
+    constexpr double kPerSecond = 5.0;  // Each message is 785 bytes of traffic.
     for (int seed = 1; seed <= seeds(5); ++seed) {
         const DriftingRig rig(
-            {set("seed", seed), "protocol.adapt=tokens", "protocol.budget_mb_per_h=2.16",
+            {set("seed", seed), "protocol.adapt=tokens", "protocol.budget_mb_per_h=14.13",
              set("protocol.probability", seed % 2 == 0 ? 1.0 : 0.001), "workers.step_jitter=1", "stop.seconds=20",
              R"(faults=[{"at_s": 5, "kind": "crash", "workers": [1, 2, 3, 4, 5, 6, 7], "for_s": 4}])"});
         QCOMPARE(expectedTraffic(rig.scenario, 12).messages, kPerSecond * 0.01);

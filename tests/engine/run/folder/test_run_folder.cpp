@@ -174,7 +174,7 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
                         "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
     QCOMPARE(content("events.csv"), QByteArray("\uFEFFtime_s,kind,subject,detail\n"));
     QCOMPARE(content("groups.csv"), QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy\n"));
-    QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes\n"));
+    QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes,payload_bytes\n"));
 }
 
 void TestRunFolder::filesDocumentListsEveryColumn()
@@ -236,8 +236,8 @@ void TestRunFolder::exchangesNameTheServer()
     QVERIFY(folder);
     QVERIFY(
         folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServerReplica, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
-    QCOMPARE(content("exchanges.csv"),
-             QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes\n0,1,5,4,1,640\nserver,2,1,1,0,64\n3,,2,2,0,9\n"));
+    QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes,payload_bytes\n"
+                                                  "0,1,5,4,1,640,0\nserver,2,1,1,0,64,0\n3,,2,2,0,9,0\n"));
 }
 
 void TestRunFolder::folderThatHoldsSomethingIsRefusedUntouched()

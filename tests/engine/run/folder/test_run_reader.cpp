@@ -155,7 +155,7 @@ void TestRunReader::aFolderWithOtherColumnsIsRefused()
 {
     const ObservedRun observedRun(scenarioWithFaults());
     QByteArray metrics = contentOf(observedRun.folder + "/metrics.csv");
-    observedRun.write("metrics.csv", metrics.replace(",repeats_scores\n", "\n"));
+    observedRun.write("metrics.csv", metrics.replace(",repeats_scores,", ","));
     const auto read = readRunFolder(observedRun.folder);
     QVERIFY(!read && read.error().str().find("has no valid metrics.csv") != std::string::npos);
 }
@@ -300,7 +300,7 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
     QByteArray bytes = QByteArray::fromStdString(metricsTable().text({}));
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {
-        bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0\n";
+        bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0,0\n";
     }
     observedRun.write("metrics.csv", bytes);
     const auto read = readRunFolder(observedRun.folder);
