@@ -158,7 +158,9 @@ RunEnding DistributedRun::conclude()
     if (m_session->isObserver()) {
         m_session->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
     }
-    if (const std::uint64_t monitoringBytes = m_session->monitoringBytes(); monitoringBytes > 0) {
+    // A node's own record has only its own traffic, and MPI does not count its monitoring.
+    const std::uint64_t monitoringBytes = m_session->monitoringBytes();
+    if (m_session->isObserver() && monitoringBytes > 0) {
         ending.history.monitoringBytes = monitoringBytes;
     }
     ending.history.rejectedMessages += m_session->rejectedElsewhere();

@@ -201,10 +201,11 @@ def check_advice(folder):
     seeds = json.loads((folder / "experiment.json").read_text())["seeds"]
     print("| | Seconds to target, forecast | real | kB to target, forecast | real |\n|---|--:|--:|--:|--:|")
     for row in sorted(result["variants"], key=lambda row: row["time_to_target_s"] or math.inf)[:2]:
-        runs = list(real_runs(scenario, [[*row["settings"], f"seed={seed}"] for seed in seeds]))
+        settings = row["settings"] + ([f"protocol.collective={row['collective']}"] if row["collective"] else [])
+        runs = list(real_runs(scenario, [[*settings, f"seed={seed}"] for seed in seeds]))
         seconds = statistics.mean(run["time_to_target_s"] or run["final"]["time_s"] for run in runs)
         sent_bytes = statistics.mean(run["bytes_to_target"] or run["final"]["bytes_sent"] for run in runs)
-        print(f"| {', '.join(row['settings'])} | {row['time_to_target_s']:.1f} | {seconds:.1f} | "
+        print(f"| {', '.join(settings)} | {row['time_to_target_s']:.1f} | {seconds:.1f} | "
               f"{row['bytes_to_target'] / 1e3:.0f} | {sent_bytes / 1e3:.0f} |", flush=True)
 
 
