@@ -70,8 +70,8 @@ LocalizedText searchFootnote(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
     const LocalizedText means{scenario.clock == Clock::simulated
-                                  ? GOSSIP_TEXT("Simulated. Means of up to %1 runs that the tuning did not see.")
-                                  : GOSSIP_TEXT("Means of up to %1 runs that the tuning did not see."),
+                                  ? GOSSIP_TEXT("Simulated. Means over seeds that the tuning did not see (at most %1).")
+                                  : GOSSIP_TEXT("Means over seeds that the tuning did not see (at most %1)."),
                               {std::to_string(result.plan.seeds.size())}};
     if (!result.ranksByTime && result.advice && result.advice->level) {
         return {GOSSIP_TEXT("%1 The time is that to one point below the best result."), {means}};

@@ -7212,23 +7212,23 @@
         <translation>実行は%1秒で終了したため、予定していた障害や変更のうち%2件は発生しませんでした。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered, mainly because of a network partition.</source>
+        <source>%1 of %2 messages were delivered, mainly because of a network partition.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因はネットワークの分断です。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered, mainly because their receivers had crashed.</source>
+        <source>%1 of %2 messages were delivered, mainly because their receivers had crashed.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は受信側のPCの停止です。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered, mainly because of message loss on the links.</source>
+        <source>%1 of %2 messages were delivered, mainly because of message loss on the links.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線でのメッセージの損失です。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered, mainly because the run ended while they were on their way. Run for longer, or use faster links.</source>
+        <source>%1 of %2 messages were delivered, mainly because the run ended while they were on their way. Run for longer, or use faster links.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は、届く前に実行が終了したことです。実行時間を延ばすか、より速い回線にしてください。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered.</source>
+        <source>%1 of %2 messages were delivered.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。</translation>
     </message>
     <message>
@@ -8146,11 +8146,11 @@
         <translation>今の設定</translation>
     </message>
     <message>
-        <source>Simulated. Means of up to %1 runs that the tuning did not see.</source>
+        <source>Simulated. Means over seeds that the tuning did not see (at most %1).</source>
         <translation>シミュレーションの結果です。調整に使っていない最大%1回の試行の平均です。</translation>
     </message>
     <message>
-        <source>Means of up to %1 runs that the tuning did not see.</source>
+        <source>Means over seeds that the tuning did not see (at most %1).</source>
         <translation>調整に使っていない最大%1回の試行の平均です。</translation>
     </message>
     <message>

@@ -129,7 +129,6 @@ Result<void> spellOutModelSize(PlanDraft& draft, VariantDraft& variant, const Sc
         return {};
     }
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, draft.datasetOf(own));
-    // The zeros say that nothing has been sent yet, so the size can only come from the scenario and the data.
     const std::optional<double> bytes = modelBytes(own, data);
     if (!bytes) {
         return error(GOSSIP_TEXT("network.model_mb: 0 needs a model that fits the data; give its size instead"));

@@ -95,7 +95,7 @@ void TestRunResult::theNotesSayWhatDidNotHappenAlsoForASavedRun()
     for (const Summary& each : {summary, saved}) {
         const std::vector<LocalizedText> notes = runNotes({}, each);
         QCOMPARE(notes.size(), std::size_t{2});
-        QCOMPARE(notes[0].str(), std::string("Only 20 of 138 messages were delivered."));
+        QCOMPARE(notes[0].str(), std::string("20 of 138 messages were delivered."));
         QVERIFY(notes[1].str().starts_with("Full links allowed only 138 of 500 attempts to send"));
         const Paragraph smallPrint = std::get<Paragraph>(runMetrics({}, each).back());
         QCOMPARE(smallPrint.sentences.size(), std::size_t{1});
