@@ -269,7 +269,12 @@ Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
         const ComparisonResult result = comparisonResult(outcome, folder);
         return printOutput(arguments.common.json ? comparisonJson(result) : comparisonText(result, folder));
     };
-    if (!arguments.changesPlan() && isComparisonFolder(arguments.source)) {
+    if (isComparisonFolder(arguments.source)) {
+        if (arguments.changesPlan()) {
+            return error("%1 holds a comparison, whose settings cannot be changed. Add --seeds with --resume, or start "
+                         "another one from the scenario",
+                         {arguments.source});
+        }
         if (!arguments.common.options.resume) {
             GOSSIP_TRY(refuseOptions(command, {"--jobs", "--threads"},
                                      "applies to an existing comparison only with --resume"));

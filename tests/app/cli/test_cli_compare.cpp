@@ -89,6 +89,9 @@ void TestCliCompare::aComparisonPrintsItsTableAndWritesItsFolder()
     const Ended shown = compare({at("out")});
     QCOMPARE(shown.code, 0);
     QCOMPARE(shown.out, ended.out);
+
+    const Ended changed = compare({at("out"), "--resume", "--set", "workers.count=3"});
+    QVERIFY2(changed.code == 2 && changed.err.contains("whose settings cannot be changed"), qPrintable(changed.err));
 }
 
 void TestCliCompare::aDryRunListsTheRunsAndWritesNothing()
