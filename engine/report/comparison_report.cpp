@@ -391,6 +391,9 @@ std::vector<LocalizedText> variantWarnings(const ComparisonResult& result)
 {
     std::vector<LocalizedText> warnings;
     for (const VariantResult& variant : result.variants) {
+        if (result.isUndecided(variant)) {
+            continue;  // Its remarks would blame it for having been stopped early.
+        }
         const std::vector<LocalizedText> remarks = variant.remarks();
         warnings.insert(warnings.end(), remarks.begin(), remarks.end());
     }

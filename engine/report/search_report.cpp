@@ -73,15 +73,10 @@ LocalizedText searchFootnote(const ComparisonResult& result)
                                   ? GOSSIP_TEXT("Simulated. Means over seeds that the tuning did not see (at most %1).")
                                   : GOSSIP_TEXT("Means over seeds that the tuning did not see (at most %1)."),
                               {std::to_string(result.plan.seeds.size())}};
-    if (!result.ranksByTime && result.advice && result.advice->level) {
-        return {GOSSIP_TEXT("%1 The time is that to one point below the best result."), {means}};
-    }
     if (!result.ranksByTime) {
         return means;
     }
-    return {result.plan.firstScenario.stop.targetAccuracy > 0.0
-                ? GOSSIP_TEXT("%1 The %3 is that of the workers’ own models on test data, at twice the time to %2.")
-                : GOSSIP_TEXT("%1 The target of %2 is the %3 of the workers’ own models on test data."),
+    return {GOSSIP_TEXT("%1 The target of %2 is the %3 of the workers’ own models on test data."),
             {means, searchTarget(result), compare::qualityName(result)}};
 }
 
@@ -90,13 +85,13 @@ LocalizedText timeCell(const ComparisonResult& result, const VariantResult& fina
                        const compare::SettingScore& score)
 {
     const std::string time = formatAdvisedTime(score.timeS);
-    if (score.qualifies || !result.advice->level) {
-        return {GOSSIP_TEXT("%1 s"), {time}};
-    }
     if (score.isUndecided) {
         return {GOSSIP_TEXT("undecided at %1 s"), {formatAdvisedTime(finalist.timeS->mean)}};
     }
-    if (result.ranksByTime && finalist.reached > 0) {
+    if (score.qualifies || !result.ranksByTime) {
+        return {GOSSIP_TEXT("%1 s"), {time}};
+    }
+    if (finalist.reached > 0) {
         const LocalizedText seconds{GOSSIP_TEXT("%1 s"), {time}};
         const LocalizedText bound{GOSSIP_TEXT("at least %1"), {seconds}};
         return {GOSSIP_TEXT("%1, kept in %2 of %3"),
@@ -114,8 +109,8 @@ LocalizedText settingCell(const VariantResult& variant)
 void addMeasureColumns(Table& table, const ComparisonResult& result)
 {
     LocalizedText time{GOSSIP_TEXT("Time"), {}};
-    if (result.advice && result.advice->level) {
-        time = {GOSSIP_TEXT("Time to %1"), {formatCompactPercent(*result.advice->level)}};
+    if (result.ranksByTime) {
+        time = {GOSSIP_TEXT("Time to %1"), {searchTarget(result)}};
     }
     for (const LocalizedText& title : {measureTitle(result), time, LocalizedText{GOSSIP_TEXT("Traffic"), {}},
                                        LocalizedText{GOSSIP_TEXT("Idle time"), {}}}) {
@@ -126,7 +121,15 @@ void addMeasureColumns(Table& table, const ComparisonResult& result)
 LocalizedText finalQualityCell(const ComparisonResult& result, const VariantResult& variant)
 {
     const std::optional<Estimate>& quality = result.qualityOf(variant);
-    return verbatim(quality ? formatQuality(quality->mean, result.quality()) : "–");
+    if (!quality) {
+        return verbatim("–");
+    }
+    const std::string value = formatQuality(quality->mean, result.quality());
+    // Runs end at different times, which the column of the time to the target does not show.
+    if (result.ranksByTime && variant.timeS) {
+        return {GOSSIP_TEXT("%1 after %2 s"), {value, formatAdvisedTime(variant.timeS->mean)}};
+    }
+    return verbatim(value);
 }
 
 /// Returns the row of the finalist at \p place in the advice.
@@ -152,7 +155,7 @@ Table::Row unrankedRow(const ComparisonResult& result, const VariantResult& vari
         time = amountToTargetText(variant, {GOSSIP_TEXT("%1 s"), {formatTimeToTarget(variant)}});
         traffic = *trafficToTargetCell(variant);
     } else if (variant.timeS && variant.bytesSent) {
-        time = {GOSSIP_TEXT("%1 s in all"), {formatAdvisedTime(variant.timeS->mean)}};
+        time = {GOSSIP_TEXT("%1 s"), {formatAdvisedTime(variant.timeS->mean)}};
         traffic = verbatim(formatBytes(variant.bytesSent->mean));
     }
     return {.cells = {variant.name, settingCell(variant), finalQualityCell(result, variant), time, traffic,

@@ -8078,10 +8078,6 @@
         <translation>「%1」を推奨します。%3秒で%2に到達し、通信量は%4です。</translation>
     </message>
     <message>
-        <source>Use %1: its %2 is %3, for %4 s and %5 of traffic.</source>
-        <translation>「%1」を推奨します。%2は%3、時間は%4秒、通信量は%5です。</translation>
-    </message>
-    <message>
         <source>Nothing keeps %1 in every run. %2</source>
         <translation>すべての試行で%1を維持できる設定はありません。%2</translation>
     </message>
@@ -8154,10 +8150,6 @@
         <translation>調整に使っていない最大%1回の試行の平均です。</translation>
     </message>
     <message>
-        <source>%1 The %3 is that of the workers’ own models on test data, at twice the time to %2.</source>
-        <translation>%1%3は、%2への到達時間の2倍の時点で、各PCのモデルをテストデータで測った値です。</translation>
-    </message>
-    <message>
         <source>undecided at %1 s</source>
         <translation>未決着（%1秒）</translation>
     </message>
@@ -8218,24 +8210,12 @@
         <translation>ほかのPCを待つ時間の割合は%3で、「%1」では%2になります。</translation>
     </message>
     <message>
-        <source>Undecided, because the steps ran out before that time: %1. A higher step limit would tell.</source>
-        <translation>%1は、その時間より前にステップ数の上限に達したため未決着です。上限を増やすと判定できます。</translation>
-    </message>
-    <message>
         <source>It waits %4 of the time, but needs only %1 steps, against %2 for %3.</source>
         <translation>時間の%4は待ち時間ですが、「%3」が%2ステップかかるところを%1ステップで済みます。</translation>
     </message>
     <message>
         <source>It needs only %1 steps, against %2 for %3.</source>
         <translation>「%3」が%2ステップかかるところを、%1ステップで済みます。</translation>
-    </message>
-    <message>
-        <source>%1 The time is that to one point below the best result.</source>
-        <translation>%1時間は、最高値の1ポイント下に達するまでの値です。</translation>
-    </message>
-    <message>
-        <source>%1 s in all</source>
-        <translation>全体で%1秒</translation>
     </message>
     <message>
         <source>The next best, %1, ends at %2.</source>
@@ -8264,6 +8244,26 @@
     <message>
         <source>Time between two evaluations of the models on the test set. 0 fits it to the length of the run, and on the live clock keeps the evaluations within 8 % of the processor time. Real PCs skip up to three in a row if fetching their models would cost more traffic than the training.</source>
         <translation>テストデータでモデルを評価する間隔です。0の場合は実行の長さに合わせ、実時間では評価に使うCPU時間を8%以内に抑えます。実際のPCでは、モデルの取得が学習より多くの通信量を要する場合、評価を最大3回続けて省きます。</translation>
+    </message>
+    <message>
+        <source>Too close to call, but %1 ends best: its %2 is %3, after %4 s and %5 of traffic.</source>
+        <translation>優劣はつきませんが、最終結果が最も良いのは「%1」です。%2は%3、時間は%4秒、通信量は%5です。</translation>
+    </message>
+    <message>
+        <source>Use %1: its %2 is %3, after %4 s and %5 of traffic.</source>
+        <translation>「%1」を推奨します。%2は%3、時間は%4秒、通信量は%5です。</translation>
+    </message>
+    <message>
+        <source>Undecided, because the steps ran out before that time: %1.</source>
+        <translation>%1は、その時間より前にステップ数の上限に達したため未決着です。</translation>
+    </message>
+    <message>
+        <source>A limit of %1 training steps would tell.</source>
+        <translation>学習ステップ数の上限を%1にすると判定できます。</translation>
+    </message>
+    <message>
+        <source>%1 after %2 s</source>
+        <translation>%1（%2秒後）</translation>
     </message>
 </context>
 <context>

@@ -258,6 +258,17 @@ bool ComparisonResult::isRecommended(const VariantResult& finalist) const
     return plan.recommended[finalist.firstRun.variant] == finalist.firstRun.tuned;
 }
 
+bool ComparisonResult::isUndecided(const VariantResult& finalist) const
+{
+    for (std::size_t place = 0; advice && place < advice->finalists.size(); ++place) {
+        const Trial& run = finalists[advice->finalists[place]].firstRun;
+        if (run.variant == finalist.firstRun.variant && run.tuned == finalist.firstRun.tuned) {
+            return advice->scores[place].isUndecided;
+        }
+    }
+    return false;
+}
+
 std::vector<LocalizedText> ComparisonResult::headline() const
 {
     std::vector<LocalizedText> sentences = {verdict};

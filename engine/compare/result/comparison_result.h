@@ -95,7 +95,6 @@ struct Advice {
     /// one to use, and the others follow by rank.
     std::vector<std::size_t> finalists;
     std::vector<compare::SettingScore> scores;  ///< One for each of those.
-    std::optional<double> level;                ///< The score that these time; see compare::Standings::level.
     std::size_t present = 0;                    ///< The finalist that is the scenario as it is.
 };
 
@@ -138,6 +137,8 @@ struct ComparisonResult {
     [[nodiscard]] std::vector<std::vector<std::size_t>> lines() const;
     /// Returns true if \p finalist is the best one of its variant.
     [[nodiscard]] bool isRecommended(const VariantResult& finalist) const;
+    /// Returns true if the advice leaves \p finalist undecided; see compare::SettingScore::isUndecided.
+    [[nodiscard]] bool isUndecided(const VariantResult& finalist) const;
     /// Returns the verdict and the explanation.
     [[nodiscard]] std::vector<LocalizedText> headline() const;
     /// Returns true if any variant has a traffic budget.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/result/recommendation.h"
 
+#include "engine/compare/plan/planning.h"
 #include "engine/compare/search/search_space.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
@@ -27,13 +28,13 @@ public:
     [[nodiscard]] std::vector<LocalizedText> toKeepTheDefault() const
     {
         const LocalizedText advice{GOSSIP_TEXT("It does not matter; keep %1 as it is."), {name(0)}};
-        if (!m_advice.level) {
+        if (!m_result.ranksByTime) {
             return {advice, {GOSSIP_TEXT("All protocols end about equally well."), {}}};
         }
         const auto [fastest, slowest] = std::ranges::minmax(m_advice.scores, {}, &SettingScore::timeS);
         return {advice,
                 {GOSSIP_TEXT("All protocols reach %1 in %2 to %3 s."),
-                 {level(), formatAdvisedTime(fastest.timeS), formatAdvisedTime(slowest.timeS)}}};
+                 {target(), formatAdvisedTime(fastest.timeS), formatAdvisedTime(slowest.timeS)}}};
     }
 
     [[nodiscard]] std::vector<LocalizedText> toUseTheBest() const
@@ -45,17 +46,7 @@ public:
                 sentences.push_back(tradeOf(*rival));
             }
         }
-        std::vector<LocalizedText> undecided;
-        for (std::size_t place = 1; place < m_advice.scores.size(); ++place) {
-            if (score(place).isUndecided && m_result.isRecommended(finalist(place))) {
-                undecided.push_back(name(place));
-            }
-        }
-        if (!undecided.empty()) {
-            sentences.push_back({GOSSIP_TEXT("Undecided, because the steps ran out before that time: %1. A higher step "
-                                             "limit would tell."),
-                                 {joinedTexts(GOSSIP_TEXT("%1, %2"), undecided)}});
-        }
+        addUndecided(sentences);
         return sentences;
     }
 
@@ -66,7 +57,8 @@ private:
     }
     [[nodiscard]] const SettingScore& score(std::size_t place) const { return m_advice.scores[place]; }
     [[nodiscard]] const LocalizedText& name(std::size_t place) const { return finalist(place).series; }
-    [[nodiscard]] std::string level() const { return formatCompactPercent(*m_advice.level); }
+    [[nodiscard]] const Scenario& scenario() const { return m_result.plan.firstScenario; }
+    [[nodiscard]] std::string target() const { return formatCompactPercent(scenario().effectiveTargetAccuracy()); }
     [[nodiscard]] std::string quality(std::size_t place) const
     {
         return formatQuality(score(place).quality.value_or(0.0), m_result.quality());
@@ -92,16 +84,46 @@ private:
         const std::string time = formatAdvisedTime(score(0).timeS);
         const std::string traffic = formatBytes(score(0).bytes);
         if (m_result.ranksByTime) {
-            return {GOSSIP_TEXT("Use %1: it reaches %2 in %3 s, and sends %4."), {name(0), level(), time, traffic}};
+            return {GOSSIP_TEXT("Use %1: it reaches %2 in %3 s, and sends %4."), {name(0), target(), time, traffic}};
         }
-        const LocalizedText advice{GOSSIP_TEXT("Use %1: its %2 is %3, for %4 s and %5 of traffic."),
-                                   {name(0), qualityName(m_result), quality(0), time, traffic}};
-        const Scenario& scenario = m_result.plan.firstScenario;
-        if (!hasTarget(scenario)) {
+        const LocalizedText advice{
+            isTooCloseToCall()
+                ? GOSSIP_TEXT("Too close to call, but %1 ends best: its %2 is %3, after %4 s and %5 of traffic.")
+                : GOSSIP_TEXT("Use %1: its %2 is %3, after %4 s and %5 of traffic."),
+            {name(0), qualityName(m_result), quality(0), time, traffic}};
+        if (!hasTarget(scenario())) {
             return advice;
         }
-        const std::string target = formatCompactPercent(scenario.effectiveTargetAccuracy());
-        return {GOSSIP_TEXT("Nothing keeps %1 in every run. %2"), {target, advice}};
+        return {GOSSIP_TEXT("Nothing keeps %1 in every run. %2"), {target(), advice}};
+    }
+
+    /// Returns true if only its quality puts the advised finalist before the runner-up, and that lead may be chance.
+    [[nodiscard]] bool isTooCloseToCall() const
+    {
+        const std::optional<std::size_t> rival = runnerUp();
+        return rival && score(*rival).isUsable && !score(*rival).qualifies && !leadsSignificantly(*rival);
+    }
+
+    void addUndecided(std::vector<LocalizedText>& sentences) const
+    {
+        std::vector<LocalizedText> names;
+        for (std::size_t place = 1; place < m_advice.scores.size(); ++place) {
+            if (score(place).isUndecided && m_result.isRecommended(finalist(place))) {
+                names.push_back(name(place));
+            }
+        }
+        if (names.empty()) {
+            return;
+        }
+        sentences.push_back({GOSSIP_TEXT("Undecided, because the steps ran out before that time: %1."),
+                             {joinedTexts(GOSSIP_TEXT("%1, %2"), names)}});
+        // Without a target, more steps would make the advised runs longer too.
+        const WorkersSpec& workers = scenario().workers;
+        if (m_result.ranksByTime && workers.stepMs > 0.0) {
+            const double stepsInTwiceTheTime = 2.0 * score(0).timeS / (1e-3 * workers.stepMs) * workers.count;
+            const auto limit = std::uint64_t(roundedToDigits(stepsInTwiceTheTime, 2));
+            sentences.push_back({GOSSIP_TEXT("A limit of %1 training steps would tell."), {formatCount(limit)}});
+        }
     }
 
     void addReason(std::vector<LocalizedText>& sentences, std::size_t rival) const
@@ -126,11 +148,10 @@ private:
     {
         if (m_result.ranksByTime) {
             return {GOSSIP_TEXT("The next best, %1, keeps %2 in %3 of %4 runs, and ends at %5."),
-                    {name(rival), level(), std::to_string(score(rival).keptRuns), std::to_string(finalist(rival).runs),
+                    {name(rival), target(), std::to_string(score(rival).keptRuns), std::to_string(finalist(rival).runs),
                      quality(rival)}};
         }
-        const LocalizedText lower = markedIfChance({"%1", {quality(rival)}}, rival);
-        return {GOSSIP_TEXT("The next best, %1, ends at %2."), {name(rival), lower}};
+        return {GOSSIP_TEXT("The next best, %1, ends at %2."), {name(rival), quality(rival)}};
     }
 
     [[nodiscard]] std::optional<LocalizedText> fewerStepsThan(std::size_t rival) const
@@ -158,21 +179,21 @@ private:
         }
         const LocalizedText difference{laterS > 0.0 ? GOSSIP_TEXT("%1 s slower") : GOSSIP_TEXT("%1 s faster"),
                                        {formatSignificant(std::abs(laterS), std::abs(laterS) < 100.0 ? 2 : 5)}};
-        return m_result.ranksByTime ? markedIfChance(difference, rival) : difference;
+        if (m_result.ranksByTime && !leadsSignificantly(rival)) {
+            return {GOSSIP_TEXT("%1 (which may be chance)"), {difference}};
+        }
+        return difference;
     }
 
-    /// Marks \p statement if the difference from \p rival, in what ranks the variants, is not significant.
-    [[nodiscard]] LocalizedText markedIfChance(const LocalizedText& statement, std::size_t rival) const
+    /// Returns true if the difference from \p rival, in what ranks the variants, is significant.
+    [[nodiscard]] bool leadsSignificantly(std::size_t rival) const
     {
         const VariantEvidence& advised = m_evidence[m_advice.finalists.front()];
         const VariantEvidence& other = m_evidence[m_advice.finalists[rival]];
         // The predictions of the scenario as it is may be damaged, even if those of all variants are sound.
         const bool canBeTested = m_result.qualityOf(finalist(0)) && m_result.qualityOf(finalist(rival)) &&
                                  advised.testLabels == other.testLabels;
-        if (canBeTested && leadOver(m_result, advised, other).isSignificant) {
-            return statement;
-        }
-        return {GOSSIP_TEXT("%1 (which may be chance)"), {statement}};
+        return canBeTested && leadOver(m_result, advised, other).isSignificant;
     }
 
     [[nodiscard]] LocalizedText tradeOf(std::size_t rival) const
@@ -249,7 +270,6 @@ void addAdvice(ComparisonResult& result, const std::vector<SettingRuns>& runs,
         advice.finalists.push_back(competing[index]);
         advice.scores.push_back(standings.scores[index]);
     }
-    advice.level = standings.level;
     const std::size_t advised = result.finalists[advice.finalists.front()].firstRun.variant;
     result.hasWinner &= advised == result.leader;
     result.leader = advised;

@@ -66,38 +66,27 @@ bool hasBetterQuality(const SettingScore& first, const SettingScore& second, Qua
     return ranksBefore(standingOf(first), standingOf(second), quality);
 }
 
-/// Lets the settings qualify that end about as well as the best, and sets the level that goes with that.
-void qualifyByQuality(Standings& standings, Quality quality)
+/// Lets the settings qualify that end about as well as the best.
+void qualifyByQuality(std::vector<SettingScore>& scores, Quality quality)
 {
     const auto isBetter = [quality](const auto& a, const auto& b) { return hasBetterQuality(a, b, quality); };
-    const SettingScore best = std::ranges::min(standings.scores, isBetter);
-    if (!best.isUsable) {
-        return;
-    }
-    if (quality == Quality::score) {
-        standings.level = *best.quality - kScoreMargin;
-    }
-    for (SettingScore& score : standings.scores) {
+    const SettingScore best = std::ranges::min(scores, isBetter);
+    for (SettingScore& score : scores) {
         if (score.isUsable) {
-            score.qualifies =
-                standings.level ? score.quality >= standings.level : score.quality <= kTieFactor * *best.quality;
+            score.qualifies = quality == Quality::score ? score.quality >= *best.quality - kScoreMargin
+                                                        : score.quality <= kTieFactor * *best.quality;
         }
     }
 }
 
-void addTimeAndTraffic(SettingScore& score, const SettingRuns& runs, const Standings& standings)
+void addTimeAndTraffic(SettingScore& score, const SettingRuns& runs, bool isByTarget)
 {
     for (const TrialResult* row : runs) {
         double timeS = row->timeS;
         double bytes = row->bytesSent.value_or(0.0);
-        if (standings.isByTarget) {
+        if (isByTarget) {
             timeS = row->timeToTargetS.value_or(timeS);
             bytes = row->bytesToTarget.value_or(bytes);
-        } else if (standings.level && score.qualifies && !row->curve.empty()) {
-            // The curve lacks what centralized training has uploaded before it, so the rest is taken from the totals.
-            const CurvePoint& arrival = arrivalAt(*standings.level, row->curve);
-            timeS -= row->curve.back().timeS - arrival.timeS;
-            bytes -= double(row->curve.back().bytes - arrival.bytes);
         }
         score.timeS += timeS / double(runs.size());
         score.bytes += bytes / double(runs.size());
@@ -150,13 +139,11 @@ Standings standingsOf(const std::vector<SettingRuns>& settings, const Scenario& 
         scores.push_back(scoreByItself(runs, quality));
     }
     standings.isByTarget = std::ranges::any_of(scores, &SettingScore::qualifies);
-    if (standings.isByTarget) {
-        standings.level = scenario.effectiveTargetAccuracy();
-    } else {
-        qualifyByQuality(standings, quality);
+    if (!standings.isByTarget) {
+        qualifyByQuality(scores, quality);
     }
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        addTimeAndTraffic(scores[i], settings[i], standings);
+        addTimeAndTraffic(scores[i], settings[i], standings.isByTarget);
     }
     std::vector<std::size_t> remaining(settings.size());
     std::iota(remaining.begin(), remaining.end(), 0);
@@ -165,9 +152,11 @@ Standings standingsOf(const std::vector<SettingRuns>& settings, const Scenario& 
         std::erase(remaining, standings.order.back());
     }
     const double bestS = scores[standings.order.front()].timeS;
+    // Whole runs of the same steps differ a little in length, which leaves nothing undecided.
+    const double decidedFromS = standings.isByTarget ? bestS : bestS / kTieFactor;
     for (std::size_t i = 0; i < settings.size(); ++i) {
         const bool couldQualify = scores[i].quality && !scores[i].qualifies;
-        scores[i].isUndecided = couldQualify && ranOutOfStepsBefore(bestS, settings[i], standings.isByTarget);
+        scores[i].isUndecided = couldQualify && ranOutOfStepsBefore(decidedFromS, settings[i], standings.isByTarget);
     }
     return standings;
 }

@@ -30,7 +30,7 @@ struct SettingScore {
     int keptRuns = 0;  ///< The number of its runs that reached the target and kept it.
     /// At the end, on the validation set if the runs have one; see qualityOf() for its kind.
     std::optional<double> quality;
-    double timeS = 0.0;  ///< To Standings::level, or to the end of a run that did not get there.
+    double timeS = 0.0;  ///< To the target if Standings::isByTarget and the run got there, or else to its end.
     double bytes = 0.0;  ///< Likewise.
 };
 
@@ -40,8 +40,6 @@ struct Standings {
     /// at most a tenth longer, the one with the least traffic. Those that do not qualify follow by their quality.
     std::vector<std::size_t> order;
     bool isByTarget = false;  ///< True if any setting keeps the scenario's target.
-    /// The score that is timed: that target, or else one point below the best. Workloads without data have none.
-    std::optional<double> level;
 };
 
 /// Returns true if \p scenario trains, and has a target accuracy.

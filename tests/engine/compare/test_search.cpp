@@ -66,6 +66,7 @@ struct Fate {
     double steps = 800.0;  ///< Of all eight workers.
     double stepsUsedUpS = HUGE_VAL;
     bool deliversNothing = false;
+    bool hasNotLearned = false;
 };
 using World = std::function<Fate(const Trial&)>;
 
@@ -98,6 +99,7 @@ TrialResult rowOf(const ComparisonPlan& plan, std::size_t index, const Fate& fat
     row.bytesSent = 1e6 * frequencyOf(run) * row.timeS;
     row.waitedShare = fate.waitedShare;
     row.hasLostTarget = fate.losesTarget;
+    row.hasNotLearned = fate.hasNotLearned;
     if (fate.timeS <= row.timeS) {
         row.timeToTargetS = fate.timeS;
         row.bytesToTarget = row.bytesSent;
@@ -250,8 +252,8 @@ void TestSearch::trafficBreaksOnlyTies()
         InventedComparison(searchOf({"gosgd"}), worldOf({{1, 10.9}, {0.2, 10}, {0.1, 10.9}, {0.03, 11.1}})).result();
     QCOMPARE(headlineOf(result), "Use GoSGD: it reaches 90 % in 10.9 s, and sends 1.1 MB.");
     QCOMPARE(report::variantTable(result).rows.at(0).cells.at(1).str(), std::string("p = 10 %, learning rate 0.4"));
-    QCOMPARE(rowText(result, 0), "GoSGD | 90.0 % | 10.9 s | 1.1 MB | 0 %");
-    QCOMPARE(rowText(result, 1), "GoSGD as it is | 90.0 % | 16.7 s | 3.3 MB | 0 %");
+    QCOMPARE(rowText(result, 0), "GoSGD | 90.0 % after 10.9 s | 10.9 s | 1.1 MB | 0 %");
+    QCOMPARE(rowText(result, 1), "GoSGD as it is | 90.0 % after 16.7 s | 16.7 s | 3.3 MB | 0 %");
     const report::LineFigure chart = chartOf(result);
     QCOMPARE(chart.markers.size(), std::size_t(2));
     QCOMPARE(result.finalists.at(1).timeToTargetS->mean, 10.0);  // The fastest setting has had its chance.
@@ -331,24 +333,28 @@ void TestSearch::aFinalistThatFallsBackIsReplaced()
 
 void TestSearch::qualityIsNeverTradedForTraffic()
 {
-    const std::map<std::string, Fate> fates{{"allreduce", {.quality = 0.88}}, {"gosgd", {.quality = 0.86}}};
-    QCOMPARE(headlineOf(searchAmong(fates, {"evaluation.goal=0"})),
-             "Use All-reduce SGD: its accuracy is 88.0 %, for 99.0 s and 100.0 MB of traffic. The next best, GoSGD, "
-             "ends at 86.0 % (which may be chance).");
+    const std::map<std::string, Fate> close{{"allreduce", {.quality = 0.88}}, {"gosgd", {.quality = 0.86}}};
+    QCOMPARE(headlineOf(searchAmong(close, {"evaluation.goal=0"})),
+             "Too close to call, but All-reduce SGD ends best: its accuracy is 88.0 %, after 100 s and 100.0 MB of "
+             "traffic. The next best, GoSGD, ends at 86.0 %.");
+    const std::map<std::string, Fate> fates{{"allreduce", {.quality = 0.88}}, {"gosgd", {.quality = 0.66}}};
     const ComparisonResult missed = searchAmong(fates);
     QVERIFY(headlineOf(missed).startsWith("Nothing keeps 90 % in every run. Use All-reduce SGD"));
-    QCOMPARE(rowText(missed, 1), "GoSGD as it is | 86.0 % | not in 100 s | 20.0 MB | 0 %");
+    QCOMPARE(rowText(missed, 1), "GoSGD as it is | 66.0 % | 100 s | 20.0 MB | 0 %");
     QVERIFY(chartOf(missed).y.isPercent);
 }
 
 void TestSearch::withoutATargetTheFastestOfTheBestIsAdvised()
 {
     const ComparisonResult result = searchAmong({{"allreduce", {.quality = 0.885}},
-                                                 {"gosgd", {.quality = 0.5, .stepsUsedUpS = 60.0}},
+                                                 {"gosgd", {.quality = 0.5, .stepsUsedUpS = 39.9}},
                                                  {"local-sgd", {.quality = 0.88, .stepsUsedUpS = 40.0}}},
                                                 {"evaluation.goal=0"});
-    QCOMPARE(result.variants.at(*result.leader).variant.protocol, std::string("local-sgd"));
-    QCOMPARE(report::variantTable(result).header().at(3).str(), std::string("Time to 87.5 %"));
+    // The time and the traffic are those of the whole run, as the Lab will show them.
+    QVERIFY(headlineOf(result).startsWith("Use Local SGD: its accuracy is 88.0 %, after 40.0 s and "));
+    QCOMPARE(report::variantTable(result).header().at(3).str(), std::string("Time"));
+    QVERIFY(rowText(result, 1).endsWith("% | 100 s | 100.0 MB | 0 %"));
+    QVERIFY(!headlineOf(result).contains("Undecided"));
 }
 
 void TestSearch::averagingHasNoLearningRate()
@@ -387,13 +393,19 @@ void TestSearch::theAdviceSaysWhyAndWhatTheRunnerUpTrades()
 void TestSearch::aRunThatEndsBeforeTheLeadersTimeIsUndecided()
 {
     const auto gossipEndingAt = [](double endS) {
-        return searchAmong({{"allreduce", {.timeS = 10.0}}, {"gosgd", {.quality = 0.6, .stepsUsedUpS = endS}}});
+        const Fate gossip{.quality = 0.6, .stepsUsedUpS = endS, .hasNotLearned = true};
+        return searchAmong({{"allreduce", {.timeS = 10.0}}, {"gosgd", gossip}});
     };
     const ComparisonResult early = gossipEndingAt(4.0);
-    QCOMPARE(headlineOf(early), "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. Undecided, because "
-                                "the steps ran out before that time: GoSGD. A higher step limit would tell.");
-    QCOMPARE(rowText(early, 1), "GoSGD as it is | 60.0 % | undecided at 4.00 s | 800.0 kB | 0 %");
-    QVERIFY(!headlineOf(gossipEndingAt(11.0)).contains("Undecided"));
+    QCOMPARE(headlineOf(early),
+             "Use All-reduce SGD: it reaches 90 % in 10.0 s, and sends 10.0 MB. Undecided, because "
+             "the steps ran out before that time: GoSGD. A limit of 8,000 training steps would tell.");
+    QCOMPARE(rowText(early, 1), "GoSGD as it is | 60.0 % after 4.00 s | undecided at 4.00 s | 800.0 kB | 0 %");
+    QVERIFY(report::variantWarnings(early).empty());
+
+    const ComparisonResult late = gossipEndingAt(11.0);
+    QVERIFY(!headlineOf(late).contains("Undecided"));
+    QCOMPARE(report::variantWarnings(late).size(), std::size_t(1));
 }
 
 void TestSearch::aDeadNetworkGetsNoAdvice()
@@ -402,7 +414,7 @@ void TestSearch::aDeadNetworkGetsNoAdvice()
     const ComparisonResult result = InventedComparison(searchOf({"gosgd", "local-sgd"}), dead).result();
     QVERIFY(headlineOf(result).startsWith("There is no advice"));
     QVERIFY(settingsOfFinalist(result, -1).empty());
-    QCOMPARE(rowText(result, 0), "GoSGD | 46.0 % | 100 s in all | 20.0 MB | 0 %");
+    QCOMPARE(rowText(result, 0), "GoSGD | 46.0 % | 100 s | 20.0 MB | 0 %");
 }
 
 void TestSearch::variantsOnAnotherNetworkKeepTheirNumbers()
@@ -411,7 +423,7 @@ void TestSearch::variantsOnAnotherNetworkKeepTheirNumbers()
     request.vary = {{"network.latency_ms", {"100", "1"}}};
     const World world = [](const Trial& run) { return Fate{.timeS = 10.0 * double(run.variant + 1)}; };
     const ComparisonResult result = InventedComparison(request, world).result();
-    QCOMPARE(rowText(result, 2), "All-reduce SGD, Latency 100 ms | 90.0 % | 10.0 s | 10.0 MB | 0 %");
+    QCOMPARE(rowText(result, 2), "All-reduce SGD, Latency 100 ms | 90.0 % after 10.0 s | 10.0 s | 10.0 MB | 0 %");
 }
 
 void TestSearch::oneLuckyRunDoesNotEndTheTuning()
