@@ -74,8 +74,10 @@ private Q_SLOTS:
 
     void aRunThatIsLeftAtItsTargetStillFinishes()
     {
+        // A target counts only after an exchange, which rare gossip would put off for many evaluations.
         const auto run = startRun(scenarioFrom(kManyWorkers, {"model.id=mlp", "workers.count=128", "stop.seconds=100",
-                                                              "stop.target_accuracy=0.01", "evaluation.every_s=0.01"}));
+                                                              "protocol.probability=1", "stop.target_accuracy=0.01",
+                                                              "evaluation.every_s=0.01"}));
         QVERIFY(reachesItsEnd(*run));
         run->leave();
         QCOMPARE(run->wait().stoppedBy, StoppedBy::targetAccuracy);
