@@ -5,6 +5,8 @@
 #include "engine/core/platform/files.h"
 #include "engine/core/text/csv_header.h"
 
+#include <algorithm>
+
 namespace gossip {
 
 Result<void> writeLongTable(const std::string& path, std::vector<std::string> labelNames,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Presents the values that a search has chosen.
 #include "engine/compare/plan/planning.h"
+#include "engine/compare/plan/varied_keys.h"
 #include "engine/compare/result/comparison_result.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"

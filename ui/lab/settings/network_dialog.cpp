@@ -182,9 +182,8 @@ void NetworkDialog::acceptPingOutputIn(FieldEditor& field)
     lineEditOf(field)->setMaxLength(std::numeric_limits<int>::max());  // What counts is at the end of the output.
     connect(lineEditOf(field), &QLineEdit::textChanged, this, [this, &field](const QString& text) {
         if (text.size() > kLongestNumber) {
-            const QString pasted = text;
             showNumberInField(field, numberOfField(field));
-            takePingOutput(pasted);
+            takePingOutput(text);
         }
     });
 }
