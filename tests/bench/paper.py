@@ -94,7 +94,7 @@ def draw(curves, path):
         row[0].set(ylabel="Test accuracy [%]")
     panels[1][0].set(xlabel="Simulated time [s]")
     panels[1][1].set(xlabel="Traffic [GB]", xscale="log")
-    figure.legend(*panels[0][0].get_legend_handles_labels(), loc="outside lower center", ncols=len(curves), frameon=False)
+    panels[0][0].legend(loc="lower right", frameon=False)
     figure.savefig(path, dpi=90)
 
 

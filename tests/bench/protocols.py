@@ -15,13 +15,13 @@ NEVER_WAITS = {"gosgd", "update-gossip"}
 NEVER_WAITS_COLOR, WAITS_COLOR, NO_WINNER_COLOR = "#bcd9f5", "#f8d3a8", "#e9e9e9"
 
 SCENARIO = json.loads(Path(__file__).with_name("which-protocol.json").read_text())
-TARGET = 0.875
 TASK = ["dataset.train_limit=0", "dataset.test_limit=2000", "dataset.split.validation_share=0.035", "evaluation.samples=2000",
         "training.batch=16", "training.running_average=true", "protocol_overrides.update-gossip.learning_rate=0.05",
         "protocol_overrides.allreduce.learning_rate=0.1", "protocol_overrides.diloco.learning_rate=0.1",
-        "stop.seconds=0", "stop.steps=32000", f"stop.target_accuracy={TARGET}"]
+        "stop.seconds=0", "stop.steps=32000"]
 PROTOCOLS = ["gosgd", "update-gossip", "allreduce", "local-sgd", "diloco"]
-DATA = {"IID": [], "non-IID": ['dataset.partition={"kind":"dirichlet","alpha":0.1}']}
+DATA = {"IID, 87.5 %": ["stop.target_accuracy=0.875"],
+        "non-IID, 85 %": ["stop.target_accuracy=0.85", 'dataset.partition={"kind":"dirichlet","alpha":0.1}']}
 SITUATIONS = {"1 ms": ["network.latency_ms=1"],
               "1 ms, straggler": ["network.latency_ms=1", "workers.speed=[0.25,1,1,1,1,1,1,1]"],
               "30 ms, 1 % packet loss": ["network.latency_ms=30", "network.packet_loss=0.01"]}
@@ -50,11 +50,12 @@ def tune_and_compare(cli, settings, folder):
 
 
 def check_task(cli, out):
-    """Prints the best that training alone does with IID data, which must stay below the target."""
-    comparison = {"scenario": SCENARIO, "set": [*TASK, "dataset.split.validation_share=0", "protocol.id=isolated"], "equal": "epochs",
-                  "seeds": SEEDS[:3], "vary": {"training.learning_rate": [0.01, 0.02, 0.04]}}
-    for variant in compare(cli, comparison, out / "alone")["variants"]:
-        print(f"Local only, {variant['variant']}: {100 * variant['score']:.1f} %; {variant['reached']} runs reach the target")
+    """Prints the best that training alone does, which must stay below the target."""
+    for index, (data, settings) in enumerate(DATA.items()):
+        comparison = {"scenario": SCENARIO, "set": [*TASK, *settings, "dataset.split.validation_share=0", "protocol.id=isolated"],
+                      "equal": "epochs", "seeds": SEEDS[:3], "vary": {"training.learning_rate": [0.01, 0.02, 0.04]}}
+        for variant in compare(cli, comparison, out / f"alone-{index}")["variants"]:
+            print(f"{data}, Local only, {variant['variant']}: {100 * variant['score']:.1f} %; {variant['reached']} runs reach the target")
 
 
 def winner(result):
@@ -116,7 +117,7 @@ def draw(rows, path):
     import matplotlib.pyplot as plt
     from matplotlib.patches import Patch
     figure, panel = plt.subplots(figsize=(10, 4), layout="constrained")
-    panel.set(title=f"Time to {100 * TARGET:g} %", xlim=(-0.5, len(SITUATIONS) - 0.5), ylim=(-0.5, len(DATA) - 0.5), frame_on=False)
+    panel.set(title="Time to the target", xlim=(-0.5, len(SITUATIONS) - 0.5), ylim=(-0.5, len(DATA) - 0.5), frame_on=False)
     panel.set_xticks(range(len(SITUATIONS)), list(SITUATIONS))
     panel.set_yticks(range(len(DATA)), list(DATA))
     for x, situation in enumerate(SITUATIONS):
