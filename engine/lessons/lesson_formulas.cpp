@@ -115,8 +115,8 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         if (scenario.workload != Workload::training) {
             // Push-sum conserves the weighted sum, so the values converge to the true mean.
             values[lessons::kMeanError] = 0.0;
-        } else {
-            // Per step, a worker pushes p models, and all-reduce sends 2 (n - 1) / n.
+        } else if (scenario.faults.empty()) {
+            // Per step, a worker pushes p models, and all-reduce sends 2 (n - 1) / n. A cut link would carry none.
             values[lessons::kTrafficShare] =
                 initialExchangeProbability(scenario.protocol).value_or(1.0) * n / (2.0 * (n - 1.0));
         }
