@@ -2,7 +2,7 @@
 find_package(CLI11 REQUIRED)
 
 # What gossiplab-cli shares with the benchmark in tests/bench.
-gossip_add_module(gossip_cli_common cli/common MODULES gossip_compare gossip_study gossip_lessons LIBRARIES gossip::utf8proc)
+gossip_add_module(gossip_cli_common cli/common MODULES gossip_compare gossip_datasets gossip_lessons LIBRARIES gossip::utf8proc)
 target_include_directories(gossip_cli_common PUBLIC .)
 target_link_libraries(gossip_cli_common PUBLIC CLI11::CLI11)
 

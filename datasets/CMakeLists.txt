@@ -16,10 +16,12 @@ gossip_add_module(gossip_datasets_images images images/lists HOT
     MODULES gossip_datasets_tables
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB gossip::xxhash)
 gossip_add_module(gossip_datasets_import import HOT
-    MODULES gossip_datasets_images)
+    MODULES gossip_datasets_images gossip_study)
 gossip_add_module(gossip_datasets_catalog catalog inference
     MODULES gossip_datasets_builtin gossip_datasets_import
     LIBRARIES PNG::PNG)
+gossip_add_module(gossip_datasets_review proposal review
+    MODULES gossip_datasets_catalog)
 gossip_add_layer(gossip_datasets)
 
 # Qt decodes JPEG, BMP, WebP and 8-bit Netpbm files. A build without Qt imports no images.

@@ -192,10 +192,10 @@ else()
     set_property(TEST test_cli_reports PROPERTY DISABLED ON)  # Reports are drawn with Qt.
 endif()
 
-# Builds engine/examples against the installed package, as an outside project would.
+# Builds app/examples against the installed package, as an outside project would.
 if(NOT GOSSIP_SANITIZE)
     gossip_add_test(test_examples LABELS command slow COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
-        -DCOMPILER=${CMAKE_CXX_COMPILER} -P ${CMAKE_CURRENT_SOURCE_DIR}/engine/examples/test_examples.cmake)
+        -DCOMPILER=${CMAKE_CXX_COMPILER} -P ${CMAKE_CURRENT_SOURCE_DIR}/app/examples/test_examples.cmake)
 endif()
 
 target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)

@@ -7,6 +7,7 @@
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
+#include "datasets/proposal/inspect.h"
 #include "engine/core/platform/process.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
@@ -14,7 +15,6 @@
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/lessons/lesson_catalog.h"
 #include "engine/scenario/fields.h"
-#include "engine/study/proposal/inspect.h"
 
 #include <cerrno>
 #include <filesystem>

@@ -5,7 +5,9 @@
 #include "cli/common/prompt.h"
 #include "cli/common/signals.h"
 #include "cli/status_line.h"
+#include "datasets/proposal/inspect.h"
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/model_files/initial_model.h"
@@ -13,7 +15,6 @@
 #include "engine/scenario/fields.h"
 #include "engine/scenario/parser.h"
 #include "engine/scenario/provenance.h"
-#include "engine/study/proposal/inspect.h"
 
 #include <algorithm>
 #include <chrono>
@@ -184,7 +185,7 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
         import->report.proposal.model.backbone.clear();  // The first inspection read the images without a backbone.
         Scenario requested = requestModel(import->report.proposal, import->report, backbone);
         if (choosesImageFit(scenario, settings)) {
-            requested.dataset.import.fit = scenario.dataset.import.fit;
+            requested.dataset.import->fit = scenario.dataset.import->fit;
         }
         import = inspectWithProgress("Scaling the images", requested, datasets::ValidationPolicy::fromScenario, quiet);
         GOSSIP_TRY(import);

@@ -3,8 +3,8 @@
 
 #include "cli/scenario_file.h"
 #include "datasets/import/import.h"
+#include "datasets/proposal/model_decision.h"
 #include "engine/core/result.h"
-#include "engine/study/proposal/model_decision.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The install component development: the headers, the static libraries and the package for find_package(GossipLab).
 #     cmake --install build/release --component development --prefix DIR
-# engine/examples shows how another project uses it.
+# app/examples shows how another project uses it.
 include(CMakePackageConfigHelpers)
 set(header_folder ${CMAKE_INSTALL_INCLUDEDIR}/gossiplab)
 set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/GossipLab)

@@ -386,19 +386,11 @@ std::vector<DatasetInfo> catalog()
 {
     std::vector<DatasetInfo> all;
     for (const BuiltInDataset& each : kBuiltInDatasets) {
-        all.push_back(each.describe(DatasetSpec()));
-        all.back().id = each.id;
+        DatasetSpec spec;
+        spec.id = each.id;
+        all.push_back(infoOf(spec));
     }
     return all;
-}
-
-std::string labelOf(const DatasetSpec& spec)
-{
-    const BuiltInDataset* set = findBuiltInDataset(spec.id);
-    if (set == nullptr) {
-        return spec.id;
-    }
-    return set->describe(spec).label;
 }
 
 bool areBuiltInClasses(const std::vector<std::string>& names)
@@ -436,10 +428,20 @@ try {
 DatasetInfo infoOf(const DatasetSpec& spec)
 {
     const BuiltInDataset* set = findBuiltInDataset(spec.id);
+    DatasetInfo info;
     if (set == nullptr) {
-        return {};
+        info.label = spec.id;
+    } else {
+        info = set->describe(spec);
     }
-    return set->describe(spec);
+    info.id = spec.id;
+    info.isSynthetic = isSynthetic(spec);
+    return info;
+}
+
+DatasetSource builtInSource()
+{
+    return {infoOf, loadForTraining};
 }
 
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)

@@ -4,7 +4,7 @@
 #include "datasets/common/load_progress.h"
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/learning/data/dataset.h"
+#include "engine/learning/data/dataset_info.h"
 
 #include <functional>
 #include <string>
@@ -13,27 +13,13 @@
 /// The entry point for loading data: built-in datasets by their id, and anything else by its path.
 namespace gossip::datasets {
 
-/// Description of a built-in dataset, available without loading it.
-struct DatasetInfo {
-    std::string id;                       ///< Value of the scenario key `dataset.id`.
-    std::string label;                    ///< Display name (GOSSIP_TEXT), e.g. "Fashion-MNIST (clothing, 10 classes)".
-    std::string help;                     ///< Short description (GOSSIP_TEXT).
-    std::vector<std::string> classNames;  ///< English class names (GOSSIP_TEXT).
-    int trainCount = 0;
-    int testCount = 0;
-    ImageShape shape;
-    bool available = false;     ///< True if the dataset's files were found on this computer.
-    LocalizedText installHint;  ///< What to install if the dataset is not available.
-};
-
 /// Returns all built-in datasets, whether or not their files are installed.
 std::vector<DatasetInfo> catalog();
-/// Describes the built-in dataset `dataset.id` with the settings of \p spec. The result is empty for an unknown id.
-/// Unlike catalog(), it leaves DatasetInfo::id empty.
+/// Describes the built-in dataset `dataset.id` with the settings of \p spec. An unknown id is its own label.
 DatasetInfo infoOf(const DatasetSpec& spec);
 
-/// Returns the display name (GOSSIP_TEXT) of a scenario's dataset, or its id if it is not in the catalog.
-std::string labelOf(const DatasetSpec& spec);
+/// Returns infoOf() and loadForTraining(), for a Node.
+DatasetSource builtInSource();
 
 /// Returns true if \p names are exactly the classes of a built-in dataset, whose names have translations.
 bool areBuiltInClasses(const std::vector<std::string>& names);

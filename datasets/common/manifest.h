@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <cstdint>

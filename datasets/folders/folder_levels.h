@@ -3,6 +3,7 @@
 
 #include "datasets/common/manifest.h"
 #include "datasets/folders/name_rules.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <optional>

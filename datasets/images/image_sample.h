@@ -4,7 +4,7 @@
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_store.h"
 #include "datasets/images/pixel_levels.h"
-#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/data/dataset.h"
 
 #include <cstdint>

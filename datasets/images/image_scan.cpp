@@ -5,6 +5,7 @@
 #include "datasets/images/lists/image_list.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <algorithm>
 #include <utility>
@@ -110,7 +111,7 @@ void rankLists(std::vector<std::shared_ptr<const ImageList>>& lists)
 
 Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
 {
-    const std::string chosen = spec.import.list.empty() ? source.chosenFile : normalizeNfc(spec.import.list);
+    const std::string chosen = spec.import->list.empty() ? source.chosenFile : normalizeNfc(spec.import->list);
     ImageScan scan{.path = spec.path,
                    .tree = source.tree,
                    .files = std::make_shared<const TreeImageFiles>(source.tree),
@@ -132,7 +133,7 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
                      {spec.path, chosen});
     }
     if (!tables.empty()) {
-        GOSSIP_TRY(readLists(scan, tables, spec.import.text));
+        GOSSIP_TRY(readLists(scan, tables, spec.import->text));
     }
     if (!scan.isListChosen) {
         dropSubmissionTemplates(scan);

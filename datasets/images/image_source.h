@@ -4,6 +4,7 @@
 #include "datasets/common/manifest.h"
 #include "datasets/io/image_files.h"
 #include "datasets/io/source.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <memory>
 #include <string>

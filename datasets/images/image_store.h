@@ -5,7 +5,7 @@
 #include "datasets/images/pixel_levels.h"
 #include "datasets/images/pixel_properties.h"
 #include "datasets/io/image_files.h"
-#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/data/dataset.h"
 
 /// The third step of importing images, which decodes all files to samples of one size.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/pixel_levels.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 
 #include <algorithm>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/import_spec.h"
+
 #include <limits>
 #include <optional>
 #include <span>

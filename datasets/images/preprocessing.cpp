@@ -3,6 +3,7 @@
 
 #include "datasets/images/image_sample.h"
 #include "datasets/io/json_numbers.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <nlohmann/json.hpp>
 

@@ -39,12 +39,12 @@ std::set<std::string> foundClassesOf(std::span<const Sample> samples)
 Result<ClassMapping> mapFoundClasses(const std::vector<std::string>& found, const DatasetSpec& spec)
 {
     ClassMapping mapping;
-    if (spec.import.classes.empty()) {
+    if (spec.import->classes.empty()) {
         for (const std::string& name : found) {
             mapping[name] = name;
         }
     }
-    for (const auto& [name, members] : spec.import.classes) {
+    for (const auto& [name, members] : spec.import->classes) {
         for (const std::string& member : members) {
             if (const std::optional<std::size_t> index = findClassName(found, member)) {
                 mapping[found[*index]] = name;
@@ -105,14 +105,14 @@ std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassM
 {
     SamplesByClass members = sortIntoClasses(report.samples, mapping);
     std::vector<std::string> names;
-    for (const auto& [name, mergedFrom] : spec.import.classes) {
+    for (const auto& [name, mergedFrom] : spec.import->classes) {
         names.push_back(name);
     }
     if (names.empty()) {
         names = report.foundClasses;
     }
     const std::vector<std::string>& allNames = spec.classes.empty() ? names : spec.classes;
-    const bool hasGoodClass = findGoodClass(allNames, spec.import.goodClass).has_value();
+    const bool hasGoodClass = findGoodClass(allNames, spec.import->goodClass).has_value();
     // A defect type cannot be learned from a single sample, but that sample counts among the misses like any other.
     std::size_t minSamples = 1;
     if (!hasGoodClass) {
@@ -133,7 +133,7 @@ bool hasOnlyGoodImages(const ImportReport& report, const std::vector<std::string
         return each.kind == DataWarning::Kind::unusedSamples && each.serious;
     });
     const bool mayHaveLostClasses = hasLostSamples && report.foundClasses.size() != 1;
-    return findGoodClass(classes, spec.import.goodClass) && !mayHaveLostClasses;
+    return findGoodClass(classes, spec.import->goodClass) && !mayHaveLostClasses;
 }
 
 /// Returns the setting that uses each of \p names as a class and leaves out all others.
@@ -257,8 +257,8 @@ void excludeSample(Sample& sample, const char* reason)
 
 void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec)
 {
-    const bool namesClasses = !spec.classes.empty() || !spec.import.classes.empty();
-    const bool namesOtherGoodClass = !spec.import.goodClass.empty() && spec.import.goodClass != kDefaultGoodClass;
+    const bool namesClasses = !spec.classes.empty() || !spec.import->classes.empty();
+    const bool namesOtherGoodClass = !spec.import->goodClass.empty() && spec.import->goodClass != kDefaultGoodClass;
     const std::set<std::string> names = foundClassesOf(samples);
     if (namesClasses || namesOtherGoodClass || names.size() != 1) {
         return;
@@ -309,7 +309,7 @@ Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
     for (const std::string& name : names) {
         report.classes.push_back({name});
     }
-    if (spec.classes.empty() && spec.import.classes.empty()) {
+    if (spec.classes.empty() && spec.import->classes.empty()) {
         askAboutUnlabeledClasses(report);
     }
     return {};

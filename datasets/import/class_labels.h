@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/import_report.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <span>
 

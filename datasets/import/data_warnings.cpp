@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/data_warnings.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/key_hint.h"
 #include "engine/core/text/string_utils.h"
@@ -258,9 +259,9 @@ DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec)
             warnings.general.push_back(sentence);
         }
     }
-    if (!spec.import.confirmed.empty()) {
+    if (!spec.import->confirmed.empty()) {
         warnings.assumptions.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
-                                        {formatNameList(spec.import.confirmed)}});
+                                        {formatNameList(spec.import->confirmed)}});
     }
     return warnings;
 }

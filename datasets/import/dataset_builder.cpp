@@ -5,6 +5,7 @@
 #include "datasets/import/class_labels.h"
 #include "datasets/import/split.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/learning/scores/inspection.h"
 
@@ -232,7 +233,6 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         data.classNames.push_back(counts.name);
         counts.bySite.resize(report.sites.size());
     }
-    const bool hasParts = std::set(parts.begin(), parts.end()).size() < parts.size();
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         Sample& sample = report.samples[i];
         if (!sample.isUsed()) {
@@ -246,13 +246,9 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         LabeledSamples& target = samplesIn(data, sample.split);
         sample.indexInSplit = target.count();
         target.labels.push_back(std::uint16_t(sample.label));
-        target.names.push_back(sample.name);
-        target.contents.push_back(sample.contentHash);
         // A study assigns its folds by the keys. See Sample for the difference between the two hashes.
-        target.keys.push_back(report.layout.kind == SourceKind::table ? sample.cellHash : sample.contentHash);
-        if (hasParts) {
-            target.parts.push_back(parts[i]);
-        }
+        const std::uint64_t key = report.layout.kind == SourceKind::table ? sample.cellHash : sample.contentHash;
+        target.origins.push_back({.name = sample.name, .content = sample.contentHash, .key = key, .part = parts[i]});
         const auto site = std::ranges::find(report.sites, sample.site);
         if (site != report.sites.end()) {
             target.groups.push_back(std::uint16_t(site - report.sites.begin()));
@@ -273,7 +269,7 @@ void collectViews(Dataset& data, const ImportReport& report)
         if (sample.isUsed()) {
             const std::string& part = sample.viewOf.empty() ? sample.name : sample.viewOf;
             const std::uint32_t number = numbers.try_emplace(part, numbers.size()).first->second;
-            samplesIn(data, sample.split).viewOf.push_back(number);
+            samplesIn(data, sample.split).origins[sample.indexInSplit].viewOf = number;
             viewsBySite[sample.site][number].insert(sample.view);
         }
     }
@@ -303,7 +299,7 @@ LabeledSamples& samplesIn(Dataset& data, Split split)
 
 Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec)
 {
-    const std::unordered_set<std::string> excluded = excludedNames(spec.import);
+    const std::unordered_set<std::string> excluded = excludedNames(*spec.import);
     GOSSIP_TRY(checkUsableSamples(report, excluded));
     const Answer keepsSimilar = spec.split.keepSimilarTogether;
     std::span<const SamplePair> keptTogether;
@@ -325,7 +321,7 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     GOSSIP_TRY(findSites(report));
     Dataset data = collectSamples(report, parts);
     data.hasGivenTest = hasGivenTest;
-    GOSSIP_TRY(chooseGoodClass(report, spec.import));
+    GOSSIP_TRY(chooseGoodClass(report, *spec.import));
     // Without a good class, no view is the worst, and the views of a part only share a split.
     if (!report.goodClass.empty() && std::ranges::any_of(report.samples, &Sample::isView)) {
         collectViews(data, report);

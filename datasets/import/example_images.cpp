@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_sample.h"
 #include "datasets/import/import.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <algorithm>
 #include <map>

@@ -3,6 +3,7 @@
 
 #include "datasets/common/import_report.h"
 #include "datasets/images/image_store.h"
+#include "engine/core/spec/import_spec.h"
 
 namespace gossip::datasets {
 

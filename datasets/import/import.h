@@ -5,6 +5,7 @@
 #include "datasets/common/load_progress.h"
 #include "datasets/io/image_files.h"
 #include "engine/core/result.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
 

@@ -5,6 +5,7 @@
 #include "datasets/common/manifest.h"
 #include "datasets/images/image_store.h"
 #include "datasets/import/parts.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <span>
 #include <vector>

@@ -8,13 +8,6 @@
 /// Proposes how to train on a user's data, so that the user need not choose any setting.
 namespace gossip::datasets {
 
-/// Sets the model, the training, the protocol and the budget that are proposed for the workers of \p scenario.
-/// \param shape  Matters only for images.
-void applyRecipe(Scenario& scenario, bool isTable, const ImageShape& shape, std::size_t trainingSamples);
-/// Changes a result of applyRecipe() for the pretrained backbone.
-/// \param defects  The number of defective samples, or nullopt if there is no good class.
-void applyBackboneRecipe(Scenario& scenario, std::optional<std::size_t> defects);
-
 /// Returns the scenario that is proposed for a dataset. One recipe serves all data: one worker per site, round-robin
 /// GoSGD with int8 messages, a budget in steps, and no target accuracy. It uses the simulated clock, so results are
 /// reproducible for a seed. resources/docs/results/recipe.md has measurements on real data.

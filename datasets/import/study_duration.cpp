@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "engine/core/platform/process.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
@@ -39,7 +40,7 @@ double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
         return steps * pixels * kCnnSecondsPerStepAndPixel;
     }
     const auto images = double(data.train.count() + data.validation.count() + data.test.count());
-    const ImportSpec& import = scenario.dataset.import;  // A repeat in more detail has another size than the data.
+    const ImportSpec& import = *scenario.dataset.import;  // A repeat in more detail has another size than the data.
     const auto [rows, columns] =
         import.height > 0 ? patchGrid(import.height, import.width) : patchGrid(data.shape.height, data.shape.width);
     // The factor is 1 for the usual 256 patches, of whose time attention is taken to need 15 %.

@@ -112,13 +112,13 @@ Error withAssumptions(Error refusal, const ImportReport& report)
 Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const auto inputsOf = [](const DatasetSpec& each) {
-        return std::tie(each.path, each.import.list, each.import.text, each.import.corrections);
+        return std::tie(each.path, each.import->list, each.import->text, each.import->corrections);
     };
     const bool hasScan = m_images || m_tables;
     if (!hasScan || inputsOf(spec) != inputsOf(m_scannedWith)) {
         GOSSIP_TRY(scanAnew(spec, progress));
     }
-    m_layout = m_images ? layoutOf(*m_images, spec.import) : layoutOf(*m_tables, spec.import);
+    m_layout = m_images ? layoutOf(*m_images, *spec.import) : layoutOf(*m_tables, *spec.import);
     return {};
 }
 
@@ -126,14 +126,14 @@ Result<void> UserSource::scanAnew(const DatasetSpec& spec, const LoadProgress& p
 {
     *this = UserSource();  // The results of all later steps depend on the scan.
     GOSSIP_TRY_ASSIGN(const Source source, openSource(spec.path, progress));
-    if (!spec.import.corrections.empty()) {
-        GOSSIP_TRY_ASSIGN(m_corrections, readCorrections(spec.import.corrections));
+    if (!spec.import->corrections.empty()) {
+        GOSSIP_TRY_ASSIGN(m_corrections, readCorrections(spec.import->corrections));
     }
     if (source.holdsImages) {
         GOSSIP_TRY_ASSIGN(m_images, scanImages(source, spec));
         addNewImages(*m_images, m_corrections);
     } else {
-        GOSSIP_TRY_ASSIGN(m_tables, scanTables(*source.tree, spec.import.text));
+        GOSSIP_TRY_ASSIGN(m_tables, scanTables(*source.tree, spec.import->text));
     }
     m_unusedFiles = findUnusedFiles(source.tree->listing());
     m_scannedWith = spec;
@@ -145,14 +145,14 @@ Result<void> UserSource::decode(const DatasetSpec& spec, const LoadProgress& pro
     const auto inputsOf = [](const ImportSpec& each) {
         return std::tie(each.height, each.width, each.color, each.crop, each.fit, each.range, each.pixelRange);
     };
-    if (m_decoded && inputsOf(spec.import) == inputsOf(m_decodedWith)) {
+    if (m_decoded && inputsOf(*spec.import) == inputsOf(m_decodedWith)) {
         return {};
     }
     m_decoded.reset();  // Two copies may not fit into memory.
     // New pixels need a new search for similar images, which this forces.
     m_searchedClasses.clear();
-    GOSSIP_TRY_ASSIGN(m_decoded, decodeImages(*m_images->files, spec.path, spec.import, progress));
-    m_decodedWith = spec.import;
+    GOSSIP_TRY_ASSIGN(m_decoded, decodeImages(*m_images->files, spec.path, *spec.import, progress));
+    m_decodedWith = *spec.import;
     return {};
 }
 
@@ -186,7 +186,7 @@ ImportReport UserSource::reportOf(Manifest manifest, const DatasetSpec& spec) co
 Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const SamplePair> similar,
                                            DatasetSpec spec) const
 {
-    const CorrectionCounts counts = applyCorrections(m_corrections, report, spec.import);
+    const CorrectionCounts counts = applyCorrections(m_corrections, report, *spec.import);
     Result<Dataset> data = buildDataset(report, similar, spec);
     if (data) {
         data->warnings.corrections = counts;
@@ -196,7 +196,7 @@ Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const
 
 Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    GOSSIP_TRY_ASSIGN(ImageManifest found, manifestOf(*m_images, spec.import));
+    GOSSIP_TRY_ASSIGN(ImageManifest found, manifestOf(*m_images, *spec.import));
     if (m_images->listProblem.text.empty()) {  // Otherwise, the list may have been meant to give the classes.
         const std::size_t imagesInSource = found.files->files().size() - m_images->added.size();
         takeOnlyClassAsGood(std::span(found.manifest.samples).first(imagesInSource), spec);
@@ -214,7 +214,7 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     data->labelColumn = labelSourceOf(m_layout);
     data->views.pattern = viewPattern;
     report.sizes = countImageSizes(m_decoded->metadata);
-    addImageWarnings(report, *found.files, *m_decoded, spec.import);
+    addImageWarnings(report, *found.files, *m_decoded, *spec.import);
     finishReport(report, data->hasGivenTest);
     return LoadedData{std::move(*data), std::move(report), found.files};
 }

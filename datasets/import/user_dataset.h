@@ -8,6 +8,7 @@
 #include "datasets/import/corrections.h"
 #include "datasets/import/parts.h"
 #include "datasets/tables/table_source.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/data/dataset.h"
 
 #include <memory>

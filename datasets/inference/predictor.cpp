@@ -12,6 +12,7 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/heat_map.h"
+#include "engine/learning/data/batches.h"
 
 #include <png.h>
 
@@ -90,7 +91,7 @@ LocalizedText checkNotBlank(const Bytes& pixels, const ModelFile& model)
     // Nearly all training images exceed `leastContrast`, and halving it leaves a margin for those that do not.
     // An image of the wrong size cannot be measured. Predictor::preprocess() rejects it afterward.
     if (pixels.size() != model.shape().size() ||
-        data::contrastOf(pixels, model.shape()) > double(model.description().leastContrast) / 2.0) {
+        data::contrastOf(pixels, model.shape()) > double(model.description().sampleStatistics().leastContrast) / 2.0) {
         return {};
     }
     return {GOSSIP_TEXT("The image is blank: it has far less contrast than the training images; check the camera"), {}};
@@ -112,7 +113,7 @@ Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
     if (warning.text.empty()) {
         warning = checkNotBlank(pixels, model);
     }
-    return PreparedRows{.samples = {.pixels = std::move(pixels), .labels = {0}, .contents = {hash}},
+    return PreparedRows{.samples = {.pixels = std::move(pixels), .labels = {0}, .origins = {{.content = hash}}},
                         .rowNumbers = {0},
                         .rejections = {LocalizedText()},
                         .warnings = {warning}};
@@ -124,8 +125,10 @@ Result<PreparedRows> prepareImageOrTable(const Bytes& content, const std::string
         return prepareImage(content, model);
     }
     const TrainedModel& description = model.description();
-    const InputStatistics training{
-        .mean = model.mean(), .deviation = model.deviation(), .sites = description.sites, .site = description.site};
+    InputStatistics training{.mean = model.mean(), .deviation = model.deviation(), .sites = description.sites()};
+    if (description.calibration) {
+        training.site = description.calibration->site;
+    }
     return applyTablePreprocessing(description.preprocessing, content, name, training);
 }
 
@@ -381,7 +384,7 @@ SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& 
     SamplePrediction prediction{.file = file, .row = prepared.rowNumbers[number]};
     const bool isImage = prediction.row == 0;
     if (isImage) {
-        prediction.contentHash = prepared.samples.contents.front();
+        prediction.contentHash = prepared.samples.origins.front().content;
     }
     if (number == 0) {
         prediction.fileNotes = prepared.notes;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <string>
 #include <string_view>

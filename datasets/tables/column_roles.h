@@ -3,6 +3,7 @@
 
 #include "datasets/common/manifest.h"
 #include "datasets/tables/table_rows.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <optional>

@@ -3,6 +3,7 @@
 
 #include "datasets/common/label_names.h"
 #include "datasets/tables/table_preprocessing.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 

@@ -3,7 +3,7 @@
 
 #include "datasets/tables/formats/cell_grid.h"
 #include "engine/core/result.h"
-#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -317,13 +317,13 @@ Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, co
 void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec)
 {
     const std::vector<std::size_t> used = usableRowsOf(manifest);
-    askAboutSheet(manifest, rows, spec.import.text);
-    askAboutDecimalSign(manifest, rows, spec.import.text);
+    askAboutSheet(manifest, rows, spec.import->text);
+    askAboutDecimalSign(manifest, rows, spec.import->text);
     if (spec.split.isInTimeOrder == Answer::unanswered && !manifest.samples[used.front()].givenSplit) {
         askAboutTimeOrder(manifest, roles, used);
     }
-    askAboutLeaks(manifest, findTargetLeakage(rows, roles, spec.import, manifest.samples), spec.import);
-    warnAboutFilledCells(manifest, rows, roles, spec.import);
+    askAboutLeaks(manifest, findTargetLeakage(rows, roles, *spec.import, manifest.samples), *spec.import);
+    warnAboutFilledCells(manifest, rows, roles, *spec.import);
     warnAboutUnusedColumns(manifest, roles);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/tables/column_roles.h"
+#include "engine/core/spec/import_spec.h"
 
 /// Checks the rows of a table once the roles are known. The manifest has one sample per row.
 namespace gossip::datasets {

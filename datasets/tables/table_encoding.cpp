@@ -4,6 +4,7 @@
 #include "datasets/tables/table_checks.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/table_source.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
@@ -169,16 +170,21 @@ void appendEncodedRows(LabeledSamples& set, const std::vector<std::size_t>& want
 {
     const std::vector<std::size_t> features = roles.features(options);
     const std::optional<std::size_t> product = roles.find(Column::Role::product);
-    for (const std::size_t row : wanted) {
+    set.origins.resize(wanted.size());
+    for (std::size_t sample = 0; sample < wanted.size(); ++sample) {
+        const std::size_t row = wanted[sample];
         const std::string& decimal = rows.tableOf(row).format.decimal;
+        SampleOrigin& origin = set.origins[sample];
+        const std::size_t firstValue = set.values.size();
         for (std::size_t i = 0; i < features.size(); ++i) {
             const FeatureColumn& feature = encoding.columns[i];
             const std::optional<double> value = feature.read(rows.cell(row, features[i]), decimal);
+            if (feature.isNumeric() && !value) {
+                origin.imputedInputs.push_back(std::uint32_t(set.values.size() - firstValue));
+            }
             feature.encode(value, set.values);
-            const bool isMissingNumber = feature.isNumeric() && !value;
-            set.isImputed.resize(set.values.size(), isMissingNumber);
             if (features[i] == product) {
-                set.products.push_back(std::uint16_t(value.value_or(feature.usual)));
+                origin.product = std::uint16_t(value.value_or(feature.usual));
             }
         }
     }
@@ -188,7 +194,7 @@ void appendEncodedRows(LabeledSamples& set, const std::vector<std::size_t>& want
 
 Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec, std::span<const Sample> samples)
 {
-    const ImportSpec& options = spec.import;
+    const ImportSpec& options = *spec.import;
     TableRows rows(scan, options);
     const ColumnRoles roles = chooseColumnRoles(rows, options);
     GOSSIP_TRY(checkColumnRoles(rows, roles, options));

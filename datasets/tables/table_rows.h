@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/tables/table_source.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <optional>

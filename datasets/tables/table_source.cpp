@@ -244,15 +244,15 @@ Layout layoutOf(const TableScan& scan, const ImportSpec& options)
 
 Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
 {
-    TableRows rows(scan, spec.import);
+    TableRows rows(scan, *spec.import);
     GOSSIP_TRY(rows.checkHeaders());
-    const ColumnRoles roles = chooseColumnRoles(rows, spec.import);
-    GOSSIP_TRY(checkColumnRoles(rows, roles, spec.import));
+    const ColumnRoles roles = chooseColumnRoles(rows, *spec.import);
+    GOSSIP_TRY(checkColumnRoles(rows, roles, *spec.import));
     Manifest manifest;
     manifest.questions = roles.questions;
-    manifest.warnings = blankErrorCodes(rows, roles, spec.import);
+    manifest.warnings = blankErrorCodes(rows, roles, *spec.import);
     std::vector<TableOrigin> origins = originsOf(rows.files());
-    const Answer filesAreSites = roles.find(Column::Role::site) ? Answer::no : spec.import.filesAreSites;
+    const Answer filesAreSites = roles.find(Column::Role::site) ? Answer::no : spec.import->filesAreSites;
     settleFileSites(origins, rows, filesAreSites, manifest);
     for (std::size_t row = 0; row < rows.count(); ++row) {
         const TableOrigin& origin = origins[rows.fileOf(row)];
@@ -266,7 +266,7 @@ Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
         }
         manifest.samples.push_back(std::move(sample));
     }
-    readFeatureCells(manifest.samples, rows, roles, spec.import);
+    readFeatureCells(manifest.samples, rows, roles, *spec.import);
     GOSSIP_TRY(checkTableCells(rows, roles, manifest));
     unifySpellings(manifest);
     reviewTable(manifest, rows, roles, spec);

@@ -5,7 +5,7 @@
 #include "datasets/io/file_tree.h"
 #include "datasets/tables/csv_table.h"
 #include "engine/core/result.h"
-#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/data/dataset.h"
 
 #include <span>

@@ -126,7 +126,7 @@ public:
             const SiteCalibration& site = siteOf(row, *defaultSite, training.sites);
             const std::uint16_t product = productOf(row, site);
             m_rows.sites.push_back(&site);
-            m_rows.samples.products.push_back(product);
+            m_rows.samples.origins.push_back({.product = product});
             appendValues(row, {.mean = site.scaling.of(product).mean, .deviation = site.scaling.of(product).deviation});
         }
         return std::move(m_rows);

@@ -3,7 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/learning/model_files/onnx_writer.h"
+#include "engine/learning/model_files/trained_model.h"
 
 #include <cstddef>
 #include <cstdint>

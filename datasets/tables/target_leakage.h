@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/tables/column_roles.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <span>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/report.h"
 
-#include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
 #include "engine/compare/plan/larger_model.h"
 #include "engine/core/text/format.h"
@@ -52,30 +51,32 @@ TextByLanguage titleOf(const Scenario& scenario)
     return scenario.title;
 }
 
-bool isSynthetic(const Scenario& scenario)
+/// Describes the data of \p scenario. The result is empty for a workload without data.
+DatasetInfo datasetOf(const Scenario& scenario, const DatasetDescriber& describe)
 {
-    return scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset);
+    return scenario.workload == Workload::training ? describe(scenario.dataset) : DatasetInfo();
 }
 
-LocalizedText markedIfSynthetic(const LocalizedText& kind, const Scenario& scenario)
+LocalizedText markedIfSynthetic(const LocalizedText& kind, const DatasetInfo& dataset)
 {
-    if (isSynthetic(scenario)) {
+    if (dataset.isSynthetic) {
         return LocalizedText{GOSSIP_TEXT("%1 (synthetic data)"), {kind}};
     }
     return kind;
 }
 
 /// Names the dataset. Of a user's data, it gives only the file name, because the folders are private.
-LocalizedText datasetCaption(const Scenario& scenario)
+LocalizedText datasetCaption(const Scenario& scenario, const DatasetInfo& dataset)
 {
     if (scenario.dataset.path.empty()) {
-        return localizedName(translatable(datasets::labelOf(scenario.dataset)));
+        return localizedName(translatable(dataset.label));
     }
     return verbatim(std::filesystem::path(scenario.dataset.path).filename().string());
 }
 
 /// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
-std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::vector<std::string>& variedKeys = {})
+std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const DatasetInfo& dataset,
+                                              const std::vector<std::string>& variedKeys = {})
 {
     // A varied key may be a whole section, such as "model", which changes all keys that begin with it.
     const auto isShared = [&](const std::string& key) {
@@ -84,7 +85,7 @@ std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const st
     };
     std::vector<LocalizedText> labels;
     if (isShared("dataset.id") && isShared("dataset.path")) {
-        labels.push_back(datasetCaption(scenario));
+        labels.push_back(datasetCaption(scenario, dataset));
     }
     const bool hasModelName = !scenario.model.id.empty() || !scenario.model.backbone.empty();
     if (hasModelName && isShared("model.id") && isShared("model.layers") && isShared("model.backbone")) {
@@ -151,20 +152,21 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
     return warnings;
 }
 
-Document buildRunReport(const RunReportData& run)
+Document buildRunReport(const RunReportData& run, const DatasetDescriber& describe)
 {
     const Scenario scenario = scenarioAsRun(run.files);
+    const DatasetInfo dataset = datasetOf(scenario, describe);
     const int count = effectiveWorkerCount(scenario);
     const LocalizedText workers{count == 1 ? GOSSIP_TEXT("1 worker") : GOSSIP_TEXT("%1 workers"),
                                 {std::to_string(count)}};
     Document document{.title = titleOf(scenario),
-                      .kind = markedIfSynthetic({GOSSIP_TEXT("Run report"), {}}, scenario),
+                      .kind = markedIfSynthetic({GOSSIP_TEXT("Run report"), {}}, dataset),
                       .conditions = {GOSSIP_TEXT("%1 · %2 · %3 · seed %4"),
                                      {protocolLabel(scenario.protocol.id), workers, translatable(clockName(scenario)),
                                       std::to_string(scenario.seed)}},
                       .date = modificationDateOf(run.folder, "metrics.csv"),
                       .scenario = scenario};
-    document.chartContext = dataAndModelLabels(scenario);
+    document.chartContext = dataAndModelLabels(scenario, dataset);
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warningsOf(run));
     std::ranges::move(runAnswer(run), std::back_inserter(blocks));
@@ -174,9 +176,10 @@ Document buildRunReport(const RunReportData& run)
     }
     addSection(blocks, summarySection(run));
     addSection(blocks, curvesSection(run));
-    addSection(blocks, classesSection(run));
+    addSection(blocks, classesSection(run, dataset));
     addSection(blocks, ruleSection({GOSSIP_TEXT("Rule"), {}}, scenario.protocol));
     addSection(blocks, settingsSection({.scenario = scenario,
+                                        .dataset = dataset,
                                         .versions = run.files.versions,
                                         .machine = run.files.machine,
                                         .commandLine = repeatCommand(scenario, run.files),
@@ -284,10 +287,11 @@ void addVariantRuleSections(Blocks& blocks, const ComparisonResult& result)
 }
 
 /// Lists the settings, and the environment of \p featuredRun if its folder could be read.
-Section comparisonSettingsSection(const ComparisonResult& result, const Scenario& scenario,
+Section comparisonSettingsSection(const ComparisonResult& result, const Scenario& scenario, const DatasetInfo& dataset,
                                   const Result<RunReportData>& featuredRun)
 {
     ReproductionInfo reproduction{.scenario = scenario,
+                                  .dataset = dataset,
                                   .versions = {},
                                   .machine = {},
                                   .commandLine = "gossiplab-cli compare experiment.json",
@@ -300,22 +304,24 @@ Section comparisonSettingsSection(const ComparisonResult& result, const Scenario
     return settingsSection(reproduction);
 }
 
-Document buildComparisonReport(const ComparisonResult& result, const std::string& folder)
+Document buildComparisonReport(const ComparisonResult& result, const std::string& folder,
+                               const DatasetDescriber& describe)
 {
     const ComparisonPlan& plan = result.plan;
     const VariantResult& featured = featuredVariant(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
+    const DatasetInfo dataset = datasetOf(scenario, describe);
     const bool hasRivals = result.variants.size() > 1;
     const LocalizedText kind{hasRivals ? GOSSIP_TEXT("Comparison of %1 variants")
                                        : GOSSIP_TEXT("Report on one variant"),
                              {std::to_string(result.variants.size())}};
     Document document{.title = titleOf(scenario),
-                      .kind = markedIfSynthetic(kind, scenario),
+                      .kind = markedIfSynthetic(kind, dataset),
                       .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
                                      {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
                       .date = modificationDateOf(folder, "runs.csv"),
                       .scenario = scenario};
-    document.chartContext = dataAndModelLabels(scenario, plan.keys);
+    document.chartContext = dataAndModelLabels(scenario, dataset, plan.keys);
     std::vector<LocalizedText> warnings = variantWarnings(result);
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     std::vector<FaultSpan> faults;
@@ -338,7 +344,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                                                     .run = run ? &*run : nullptr,
                                                     .seeds = featured.runs,
                                                     .settings = plan.hasLargerModel ? 1 : result.variants.size(),
-                                                    .isSynthetic = isSynthetic(scenario)});
+                                                    .isSynthetic = dataset.isSynthetic});
     if (plan.searches) {
         addSearchResult(blocks, result);
         addSection(blocks, limitations);  // A manager should read them, and has no use for the settings.
@@ -348,7 +354,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         addSection(blocks, comparisonResultsSection(result, faults));
     }
     addVariantRuleSections(blocks, result);
-    addSection(blocks, comparisonSettingsSection(result, scenario, run));
+    addSection(blocks, comparisonSettingsSection(result, scenario, dataset, run));
     if (!plan.searches) {
         addSection(blocks, limitations);
     }
@@ -374,7 +380,8 @@ std::vector<Figure> mainChartsOf(const Document& document)
     return charts;
 }
 
-Result<Document> buildReport(const std::string& folder, const StudyReportOptions& options)
+Result<Document> buildReport(const std::string& folder, const DatasetDescriber& describe,
+                             const StudyReportOptions& options)
 {
     if (isStudyFolder(folder)) {
         GOSSIP_TRY_ASSIGN(const Study study, readStudyAtPrices(folder, options.prices));
@@ -382,14 +389,14 @@ Result<Document> buildReport(const std::string& folder, const StudyReportOptions
         if (options.hasImages) {
             images = readStudyImages(folder);
         }
-        return buildStudyReport(study, images, options);
+        return buildStudyReport(study, describe(study.scenario.dataset), images, options);
     }
     if (isComparisonFolder(folder)) {
         GOSSIP_TRY_ASSIGN(const ComparisonResult result, readComparisonResult(folder));
-        return buildComparisonReport(result, folder);
+        return buildComparisonReport(result, folder, describe);
     }
     GOSSIP_TRY_ASSIGN(const RunReportData run, readRun(folder));
-    return buildRunReport(run);
+    return buildRunReport(run, describe);
 }
 
 }  // namespace gossip::report

@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset_info.h"
 #include "engine/report/blocks.h"
 #include "engine/report/study/study_page.h"
 #include "engine/study/prices.h"
@@ -39,7 +40,8 @@ struct StudyReportOptions {
 };
 
 /// Builds the report for a run, comparison or study folder, which may be incomplete. Blocks while reading the folder.
-Result<Document> buildReport(const std::string& folder, const StudyReportOptions& options = {});
+Result<Document> buildReport(const std::string& folder, const DatasetDescriber& describe,
+                             const StudyReportOptions& options = {});
 
 /// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
 std::vector<Figure> mainChartsOf(const Document& document);

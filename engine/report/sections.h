@@ -36,11 +36,12 @@ Section summarySection(const RunReportData& run);
 /// Shows the accuracy, the loss and the consensus distance over time, as far as the run has them.
 Section curvesSection(const RunReportData& run);
 /// Shows the confusion matrix of the exported model, and the scores that follow from it.
-Section classesSection(const RunReportData& run);
+Section classesSection(const RunReportData& run, const DatasetInfo& dataset);
 
 /// The information needed to reproduce a run or a comparison.
 struct ReproductionInfo {
     const Scenario& scenario;
+    const DatasetInfo& dataset;
     std::string versions;
     std::string machine;
     std::string commandLine;    ///< Shell command that repeats it.

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/catalog.h"
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/active_faults.h"
@@ -195,13 +194,13 @@ Section curvesSection(const RunReportData& run)
     return section;
 }
 
-Section classesSection(const RunReportData& run)
+Section classesSection(const RunReportData& run, const DatasetInfo& dataset)
 {
     constexpr std::size_t kMaxClassRows = 24;
     if (!run.summary.evaluation) {
         return {};
     }
-    const bool isBuiltIn = datasets::areBuiltInClasses(run.files.classNames);
+    const bool isBuiltIn = run.files.classNames == dataset.classNames;
     return {{GOSSIP_TEXT("The exported model, by class"), {}},
             {classTable(run.summary.classes, isBuiltIn, kMaxClassRows),
              FigureRow{{confusionFigure(run.summary, isBuiltIn)}}}};

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/catalog.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
@@ -36,7 +35,7 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
         return modelLabel(reproduction.scenario.model);
     }
     if (path == "dataset.id") {
-        return {datasets::labelOf(reproduction.scenario.dataset), {}};
+        return {reproduction.dataset.label, {}};
     }
     return valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }

@@ -2,6 +2,7 @@
 #include "engine/run/run_models.h"
 
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/vector_ops.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/model_files/model_export.h"
@@ -47,26 +48,33 @@ std::string backboneReference(const std::string& backbone)
     return std::filesystem::absolute(backbone).string();
 }
 
-/// Gives \p model the normalization that turns raw samples into the inputs on which it was trained.
-void setInputScaling(const TrainingData& data, TrainedModel& model)
+/// Gives \p model the input that turns raw samples into those on which it was trained.
+void setInput(const TrainingData& data, TrainedModel& model)
 {
     const Dataset& dataset = *data.dataset;
-    model.mean = data.scaling.mean;
-    model.deviation = data.scaling.deviation;
-    // The second copy of a table's row was standardized when it was loaded, which the model file must do by itself.
-    for (std::size_t i = dataset.shape.size(); i < dataset.tableScaling.mean.size(); ++i) {
-        model.mean[i] = dataset.tableScaling.mean[i];
-        model.deviation[i] = dataset.tableScaling.deviation[i];
+    data::Standardization scaling = data.scaling;
+    if (dataset.backbone) {
+        PatchInput patches{.shape = dataset.shape, .backbone = dataset.backbone};
+        // In a study, a site's images may carry their own PatchGaussian. A model file holds only one.
+        const auto& images = dataset.modelInputs().train.patches;
+        if (!images.empty() && images.front().gaussian) {
+            patches.features = *images.front().gaussian;
+            scaling = images.front().gaussian->scaling;
+        }
+        model.input = std::move(patches);
+    } else if (isTable(dataset)) {
+        TableInput table{.columns = dataset.shape.channels};
+        // The second copy of a row was standardized when it was loaded, which the model file must do by itself.
+        for (std::size_t i = dataset.shape.size(); i < dataset.tableScaling.mean.size(); ++i) {
+            table.nominal.emplace();
+            scaling.mean[i] = dataset.tableScaling.mean[i];
+            scaling.deviation[i] = dataset.tableScaling.deviation[i];
+        }
+        model.input = table;
+    } else {
+        model.input = PixelInput{dataset.shape};
     }
-    // In a study, a site's images may carry their own PatchGaussian. A model file holds only one.
-    const auto& images = dataset.modelInputs().train.patches;
-    if (!images.empty() && images.front().gaussian) {
-        const data::PatchGaussian& ofFirstSite = *images.front().gaussian;
-        model.mean = ofFirstSite.scaling.mean;
-        model.deviation = ofFirstSite.scaling.deviation;
-        model.whitening = ofFirstSite.whitening;
-        model.heatScale = ofFirstSite.heatScale;
-    }
+    model.setNetworkScaling(scaling);
 }
 
 }  // namespace
@@ -247,17 +255,18 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
         return {};
     }
     TrainedModel model = describe({});
-    std::string source;
-    if (model.backbone) {
-        source = backboneReference(m_setup.scenario.model.backbone);
-    }
+    const auto leaveOutBackbone = [&] {
+        if (PatchInput* patches = model.patches()) {
+            patches->backboneSource = backboneReference(m_setup.scenario.model.backbone);
+        }
+    };
     if (!options.writesBackbone) {
-        model.backboneSource = source;
+        leaveOutBackbone();
     }
     GOSSIP_TRY(saveWithScript(withParameters(model, *output), "model.onnx", folder));
 
     // The missing sites belong to the output model.
-    model.missingSites.clear();
+    model.origin.missingSites.clear();
     if (m_recorder.isPastBest()) {
         GOSSIP_TRY(saveWithScript(withParameters(model, m_recorder.best()->parameters), "best.onnx", folder));
     }
@@ -266,7 +275,7 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
         GOSSIP_TRY(saveWithScript(withParameters(model, kept), "before-loss.onnx", folder));
     }
     // There may be many local models, so each gets its backbone and its script only when it is exported.
-    model.backboneSource = source;
+    leaveOutBackbone();
     for (const ScoredModel& local : models.local) {
         if (options.writesLocalModels && allFinite(local.parameters)) {
             GOSSIP_TRY_ASSIGN(const std::string onnx, toOnnx(withParameters(model, local.parameters)));
@@ -278,11 +287,9 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
 
 TrainedModel RunModels::withParameters(TrainedModel model, const FlatArray& parameters) const
 {
-    const data::Standardization& ofPixels = model.backbone ? model.pixelStatistics : m_setup.data->scaling;
-    model.leastContrast = ofPixels.leastContrast;
-    model.parameters.resize(m_setup.net->parameterCount());
+    model.network.parameters.resize(m_setup.net->parameterCount());
     nn::useOneThread();
-    m_setup.net->exportPlain(parameters, model.parameters);
+    m_setup.net->exportPlain(parameters, model.network.parameters);
     return model;
 }
 
@@ -290,21 +297,17 @@ TrainedModel RunModels::describe(ModelChoice choice) const
 {
     const Dataset& dataset = *m_setup.data->dataset;
     TrainedModel model;
-    model.layers = m_setup.net->options().layers;
-    model.sampleShape = dataset.shape;
-    model.isTable = isTable(dataset);
-    model.input = m_setup.net->options().input;
+    model.network.layers = m_setup.net->options().layers;
+    model.network.input = m_setup.net->options().input;
     for (const nn::ParameterView& view : m_setup.net->parameters()) {
-        model.dims.push_back(view.dims);
+        model.network.dims.push_back(view.dims);
     }
-    setInputScaling(*m_setup.data, model);
+    setInput(*m_setup.data, model);
     model.classNames = dataset.classNames;
     const std::optional<int> good = m_setup.goodClass();
-    model.inspection.goodClass =
-        good ? dataset.classNames[std::size_t(*good)] : m_setup.scenario.dataset.import.goodClass;
+    model.goodClass = good ? dataset.classNames[std::size_t(*good)] : m_setup.scenario.dataset.import->goodClass;
     model.preprocessing = dataset.preprocessing;
     model.views = dataset.views;
-    model.backbone = dataset.backbone;
     setOrigin(choice, model);
     return model;
 }
@@ -317,21 +320,21 @@ void RunModels::setOrigin(ModelChoice choice, TrainedModel& model) const
         const Lock lock(m_mutex);
         if (m_shared) {
             if (dataset.backbone) {
-                model.pixelStatistics = m_shared->pixelStatistics;
+                model.patches()->pixelStatistics = m_shared->pixelStatistics;
             }
             if (choice.worker == ModelChoice::kOutput) {
-                model.missingSites = m_shared->missingSites;
+                model.origin.missingSites = m_shared->missingSites;
             }
-            model.provenance = provenanceJson(m_shared->scenario, {});
+            model.origin.provenance = provenanceJson(m_shared->scenario, {});
             return;
         }
     }
     if (dataset.backbone) {
-        model.pixelStatistics = data::computeStandardization(dataset.train, dataset.shape);
+        model.patches()->pixelStatistics = data::computeStandardization(dataset.train, dataset.shape);
     }
-    model.trainedImages = trainedImages(m_setup.initial, dataset);
+    model.origin.trainedImages = trainedImages(m_setup.initial, dataset);
     // Models get shared, so store only the last component of each path rather than the author's folders.
-    model.provenance = provenanceJson(withoutFolders(m_setup.scenario), {});
+    model.origin.provenance = provenanceJson(withoutFolders(m_setup.scenario), {});
 }
 
 }  // namespace gossip

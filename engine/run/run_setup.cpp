@@ -5,6 +5,7 @@
 #include "engine/core/philox.h"
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/system_info.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/network/active_faults.h"
@@ -40,8 +41,8 @@ std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& split, int clas
 {
     std::vector<std::uint32_t> order(split.count());
     std::iota(order.begin(), order.end(), 0U);
-    // Only a user's samples have names. The seed is fixed, so that all runs evaluate the same samples.
-    if (!split.names.empty()) {
+    // Only a user's samples have origins. The seed is fixed, so that all runs evaluate the same samples.
+    if (!split.origins.empty()) {
         std::vector<std::uint32_t> drawn(order.size());
         std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
         std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return drawn[a] < drawn[b]; });
@@ -153,9 +154,9 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 /// Fails if a model would have to be trained from scratch on a user's good samples alone.
 Result<void> checkHasDefects(const Scenario& scenario, const Dataset& dataset)
 {
-    const std::optional<int> good = findGoodClass(dataset.classNames, scenario.dataset.import.goodClass);
-    // The samples of a study's runs have no names, and on several PCs the other sites may have the defects.
-    const bool isSingleRun = !dataset.train.names.empty() && scenario.clock != Clock::distributed;
+    const std::optional<int> good = findGoodClass(dataset.classNames, scenario.dataset.import->goodClass);
+    // The samples of a study's runs have no origins, and on several PCs the other sites may have the defects.
+    const bool isSingleRun = !dataset.train.origins.empty() && scenario.clock != Clock::distributed;
     if (!good || !isSingleRun || !scenario.model.init.empty()) {
         return {};
     }
@@ -179,7 +180,7 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
     if (isTable(*dataset)) {
         GOSSIP_TRY(checkTableCompatibility(scenario));
     }
-    GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
+    GOSSIP_TRY(checkGoodClass(scenario.dataset.import->goodClass, dataset->classNames));
     GOSSIP_TRY(checkHasDefects(scenario, *dataset));
     GOSSIP_TRY_ASSIGN(data::Standardization scaling, effectiveScaling(scenario.dataset, *dataset, share, initial));
     GOSSIP_TRY_ASSIGN(const auto window, networkInputShape(scenario.training.augment, inputs.shape));
@@ -202,7 +203,7 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
 {
     const ImageShape& input = data.gather.window();
     const std::vector<std::string>& classNames = data.dataset->classNames;
-    const std::optional<int> goodClass = findGoodClass(classNames, scenario.dataset.import.goodClass);
+    const std::optional<int> goodClass = findGoodClass(classNames, scenario.dataset.import->goodClass);
     GOSSIP_TRY_ASSIGN(auto layers, resolveModel(scenario.model, input, int(classNames.size()), goodClass));
     GOSSIP_TRY_ASSIGN(auto weights, data::classWeights(scenario.training, classNames, data.labels, data.parts));
     nn::useOneThread();
@@ -407,7 +408,7 @@ std::vector<std::string> RunSetup::classNames() const
 
 std::optional<int> RunSetup::goodClass() const
 {
-    return findGoodClass(classNames(), scenario.dataset.import.goodClass);
+    return findGoodClass(classNames(), scenario.dataset.import->goodClass);
 }
 
 double runMemoryBytes(const RunSetup& setup, int workers)

@@ -1,6 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 gossip_add_module(gossip_studies .
     MODULES gossip_run)
-gossip_add_module(gossip_user_data proposal review
-    MODULES gossip_studies gossip_datasets)
 gossip_add_layer(gossip_study)

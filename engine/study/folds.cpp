@@ -2,6 +2,7 @@
 #include "engine/study/folds.h"
 
 #include "engine/core/philox.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/nn/table_data.h"
@@ -47,18 +48,16 @@ std::uint64_t uniqueSampleNumber(LabeledSamples Dataset::*split, std::uint32_t i
     return (splitNumber << 32U) + index;
 }
 
-/// Without a key or a part, a sample gets its unique number for it. A sample of the test set goes into fold 0, which
-/// assignFolds() replaces unless that test set was given.
+/// A sample without an origin gets its unique number as its key and part. A sample of the test set goes into fold 0,
+/// which assignFolds() replaces unless that test set was given.
 Folds::Member memberOf(const Dataset& data, LabeledSamples Dataset::*split, std::uint32_t index)
 {
     const LabeledSamples& samples = data.*split;
     const std::uint64_t number = uniqueSampleNumber(split, index);
     Folds::Member member{.split = split, .index = index, .label = samples.labels[index], .key = number, .part = number};
-    if (!samples.keys.empty()) {
-        member.key = samples.keys[index];
-    }
-    if (!samples.parts.empty()) {
-        member.part = samples.parts[index];
+    if (!samples.origins.empty()) {
+        member.key = samples.origins[index].key;
+        member.part = samples.origins[index].part;
     }
     if (split == &Dataset::test) {
         member.fold = 0;
@@ -148,7 +147,7 @@ void imputeMedianOfRows(Dataset& table, const std::vector<Folds::Member>& rows, 
     for (const Folds::Member& row : rows) {
         LabeledSamples& split = table.*row.split;
         const std::size_t cell = row.index * table.shape.size() + column;
-        if (!split.isImputed.empty() && split.isImputed[cell]) {
+        if (!split.origins.empty() && std::ranges::count(split.origins[row.index].imputedInputs, column) > 0) {
             missing.push_back(&split.values[cell]);
         } else {
             known.push_back(double(split.values[cell]));
@@ -209,7 +208,7 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
                            .ownSite = {},
                            .folds = data->hasGivenTest ? 1 : kStudyFolds,
                            .classes = data->classNames,
-                           .goodClass = findGoodClass(data->classNames, scenario.dataset.import.goodClass),
+                           .goodClass = findGoodClass(data->classNames, scenario.dataset.import->goodClass),
                            .sites = {},
                            .sourceBytes = double(data->sourceBytes) * (1.0 + double(data->test.count()) / trained),
                            .warnings = data->warnings};
@@ -305,7 +304,7 @@ void Folds::assignFolds(Site& site, std::uint64_t seed, const KeptFolds& kept) c
     FoldBalancer balancer(site.members, m_description.classes.size());
     if (!kept.empty()) {
         for (const Member& each : site.members) {
-            const auto earlier = kept.find((data().*each.split).contents[each.index]);
+            const auto earlier = kept.find((data().*each.split).origins[each.index].content);
             PartMembers& part = unplaced[each.part];
             if (earlier != kept.end() && !part.empty()) {
                 balancer.place(part, std::size_t(earlier->second));
@@ -328,9 +327,10 @@ void Folds::labelParts(Site& site) const
 {
     std::map<std::pair<std::uint64_t, int>, std::uint16_t> labels;  // A given split may divide a part.
     for (Member& each : site.members) {
-        const std::vector<std::uint32_t>& viewOf = (data().*each.split).viewOf;
+        const std::vector<SampleOrigin>& origins = (data().*each.split).origins;
+        const bool hasViews = !origins.empty() && origins[each.index].viewOf;
         // Without views, every sample adds an entry to `labels`, whose size is therefore a new number each time.
-        each.viewOf = viewOf.empty() ? labels.size() : viewOf[each.index];
+        each.viewOf = hasViews ? *origins[each.index].viewOf : labels.size();
         std::uint16_t& label = labels.try_emplace({each.viewOf, each.fold}, each.label).first->second;
         if (label == m_description.goodClass) {
             label = each.label;
@@ -436,7 +436,7 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
     std::erase_if(training, [fold](const Member& row) { return row.fold == fold; });
     // The mean of the good rows stands for the site's nominal values, which its defects must not shift.
     data::SiteScaling scaling = scalingOf(training, fold, m_description.goodClass);
-    if (m_data->train.products.empty()) {
+    if (m_data->train.origins.empty() || !m_data->train.origins.front().product) {
         return scaling;
     }
     auto products = byProduct(*m_data, training);
@@ -464,7 +464,7 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
 }
 
 /// Appends the raw sample to \p samples, and the model's input to \p features. The input for a table's row is the row
-/// twice; see TrainedModel::repeatsRows(). The first copy stays raw until the run applies Dataset::tableScaling, and
+/// twice; see TableInput::nominal. The first copy stays raw until the run applies Dataset::tableScaling, and
 /// the second is standardized here by \p scaling, which is that of the row's site and product.
 void Folds::appendSample(const Member& member, const data::Standardization& scaling, LabeledSamples& samples,
                          LabeledSamples& features) const

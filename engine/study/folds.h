@@ -25,7 +25,7 @@ public:
         LabeledSamples Dataset::*split;  ///< The split of data() that holds the sample.
         std::uint32_t index = 0;         ///< Within that split.
         std::uint16_t label = 0;
-        std::uint64_t key = 0;        ///< See LabeledSamples::keys.
+        std::uint64_t key = 0;        ///< See SampleOrigin::key.
         std::uint64_t part = 0;       ///< Counted from 0 within the site.
         int fold = -1;                ///< The fold that tests it, or -1 if it is only trained on.
         std::uint64_t viewOf = 0;     ///< Equal for the views of one part, and otherwise unique.
@@ -36,7 +36,7 @@ public:
         std::uint64_t secret = 0;  ///< The seed of the bootstrap. It cannot be computed without the samples.
     };
 
-    /// The folds of an earlier study, by LabeledSamples::contents. A part with such a sample stays in its fold.
+    /// The folds of an earlier study, by SampleOrigin::content. A part with such a sample stays in its fold.
     using KeptFolds = std::map<std::uint64_t, int>;
 
     /// There is one site unless the workers of \p scenario stand for sites that the data name. Fails if a fold would

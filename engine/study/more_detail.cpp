@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/more_detail.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/backbone.h"
 
 #include <algorithm>
@@ -18,7 +19,7 @@ std::optional<Scenario> inMoreDetail(const Study& study)
         return std::nullopt;
     }
     Scenario detailed = study.scenario;
-    ImportSpec& import = detailed.dataset.import;
+    ImportSpec& import = *detailed.dataset.import;
     import.height = std::min(2 * import.height, Backbone::kMaxImportSide);
     import.width = std::min(2 * import.width, Backbone::kMaxImportSide);
     if (import.height <= 0 || !checkBackboneImages({1, import.height, import.width})) {

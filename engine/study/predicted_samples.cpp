@@ -3,6 +3,7 @@
 
 #include "engine/core/platform/files.h"
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 
 #include <algorithm>
@@ -138,10 +139,10 @@ LocalizedText correctionsText(const CorrectionCounts& counts)
 
 Scenario withCorrectionsOf(Scenario scenario, const Study& study, const std::string& folder)
 {
-    ImportSpec& import = scenario.dataset.import;
+    ImportSpec& import = *scenario.dataset.import;
     import.corrections = absolutePath(folder + study::kCorrectionsFile, ".");
     // If the study had good images only, their class need not have a name that tells it from the added defects.
-    const bool hasSameClasses = import.classes == study.scenario.dataset.import.classes;
+    const bool hasSameClasses = import.classes == study.scenario.dataset.import->classes;
     if (import.goodClass.empty() && hasSameClasses) {
         import.goodClass = goodClassOf(study.data);
     }
@@ -156,7 +157,7 @@ PredictedSamples study::readPredictedSamples(const std::string& path)
 
 Result<void> study::takeOverCorrections(Scenario& scenario, const std::string& folder)
 {
-    std::string& list = scenario.dataset.import.corrections;
+    std::string& list = scenario.dataset.import->corrections;
     const std::optional<std::string> text = platform::readFile(list, kMaxReviewFileBytes);
     if (!text) {
         return error(GOSSIP_TEXT("%1: %2"), {list, translatable(GOSSIP_TEXT("it no longer exists"))});

@@ -15,7 +15,7 @@ namespace gossip {
 struct PredictedSample {
     std::string name;           ///< Relative to the source.
     std::string source = {};    ///< Empty for the study's data.
-    std::uint64_t content = 0;  ///< See LabeledSamples::contents.
+    std::uint64_t content = 0;  ///< See SampleOrigin::content.
     std::string site = {};
     std::uint64_t part = 0;   ///< Equal for the views of one part, and otherwise unique.
     int fold = -1;            ///< The fold that has tested it, or -1 without cross-validation.

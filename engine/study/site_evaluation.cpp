@@ -72,9 +72,9 @@ bool doesModelFitData(const TrainedModel& model, const Dataset& data, bool isTab
     const auto isKnown = [&data](const std::string& name) {
         return std::ranges::find(data.classNames, name) != data.classNames.end();
     };
-    const bool hasSameSamples = model.sampleShape == data.shape && model.isTable == isTable;
-    const bool agreesOnBackbone = bool(model.backbone) == bool(data.backbone);
-    const bool hasSameFeatures = !data.backbone || model.input == data.features->shape;
+    const bool hasSameSamples = model.sampleShape() == data.shape && (model.table() != nullptr) == isTable;
+    const bool agreesOnBackbone = (model.patches() != nullptr) == bool(data.backbone);
+    const bool hasSameFeatures = !data.backbone || model.network.input == data.features->shape;
     return hasSameSamples && agreesOnBackbone && hasSameFeatures && std::ranges::all_of(model.classNames, isKnown);
 }
 
@@ -150,9 +150,11 @@ Result<ModelFilePtr> SiteEvaluation::load(Training training, std::size_t owner) 
     if (!doesModelFitData(model, m_folds.data(), m_study.data.isTable)) {
         return error(GOSSIP_TEXT("%1 is damaged: %2"), {path, "input"});
     }
-    model.whitening.clear();  // The images bring the Gaussian of their own site.
+    if (model.gaussian() != nullptr) {
+        model.patches()->features = model.networkScaling();  // The images bring the Gaussian of their own site.
+    }
     // Whichever site has trained the model, it gets the scaling of the tested site, as its only and unnamed one.
-    model.sites = {{.name = {}, .scaling = m_folds.siteScaling(m_siteInFolds, training.fold)}};
+    model.calibration = {.sites = {{.name = {}, .scaling = m_folds.siteScaling(m_siteInFolds, training.fold)}}};
     GOSSIP_TRY(selectSite(model, {}));
     return ModelFile::compile(std::move(model));
 }
@@ -285,8 +287,8 @@ std::string SiteEvaluation::csvLines() const
     std::string text;
     for (std::size_t i = 0; i < worst.size(); ++i) {
         const Folds::Member& sample = m_tested[worst[i]];
-        const std::vector<std::string>& names = (m_folds.data().*sample.split).names;
-        const std::string name = names.empty() ? std::to_string(sample.index) : names[sample.index];
+        const std::vector<SampleOrigin>& origins = (m_folds.data().*sample.split).origins;
+        const std::string name = origins.empty() ? std::to_string(sample.index) : origins[sample.index].name;
         text += csvField(name) + "," + csvField(data.sites[m_site].name) + "," + std::to_string(parts.parts[i] + 1) +
                 "," + csvField(data.classes[sample.partLabel]) + "," + std::to_string(sample.fold + 1);
         if (m_study.hasArm(StudyArm::centralized)) {
@@ -337,8 +339,8 @@ void SiteEvaluation::appendPredictions(std::vector<PredictedSample>& predictions
     for (const Folds::Member& member : m_folds.site(m_siteInFolds).members) {
         const LabeledSamples& split = m_folds.data().*member.split;
         const std::span row = std::span(split.values).subspan(member.index * width, width);
-        PredictedSample sample{.name = split.names[member.index],
-                               .content = split.contents[member.index],
+        PredictedSample sample{.name = split.origins[member.index].name,
+                               .content = split.origins[member.index].content,
                                .site = data.sites[m_site].name,
                                // Member::viewOf is unique only within a site.
                                .part = (m_site << 32U) | member.viewOf,
@@ -371,8 +373,8 @@ StudyImage SiteEvaluation::exampleImage(std::size_t tested, StudyImage::Outcome 
     if (m_study.hasSites()) {
         image.caption += " · " + m_study.data.sites[m_site].name;
     }
-    if (!split.names.empty()) {
-        image.fileName = shownName(split.names[sample.index]);
+    if (!split.origins.empty()) {
+        image.fileName = shownName(split.origins[sample.index].name);
     }
     return image;
 }

@@ -3,6 +3,7 @@
 
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/process.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <algorithm>
 
@@ -19,14 +20,14 @@ Result<void> Sites::loadFolds(Scenario& scenario, ColumnStatistics statistics)
 {
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_options.load(scenario));
     // Only a new study has StudyOptions::scenario. A resumed one has the copy in its folder already.
-    if (m_options.scenario && !scenario.dataset.import.corrections.empty()) {
+    if (m_options.scenario && !scenario.dataset.import->corrections.empty()) {
         GOSSIP_TRY(takeOverCorrections(scenario, m_options.folder));
     }
     m_before = readPredictedSamples(m_options.folder + kEarlierPredictionsFile).samples;
     Folds::KeptFolds kept;
     for (const PredictedSample& each : m_before) {
         // Folds are kept by the contents of the samples, which built-in data do not have.
-        if (each.fold >= 0 && !data->train.contents.empty()) {
+        if (each.fold >= 0 && !data->train.origins.empty()) {
             kept.emplace(each.content, each.fold);
         }
     }
@@ -108,7 +109,7 @@ Result<std::vector<SiteStatistics>> Sites::test(const Study& study)
 
 Result<void> Sites::keepForReview(Study& study)
 {
-    if (m_folds.data().train.contents.empty()) {
+    if (m_folds.data().train.origins.empty()) {
         return {};  // Built-in data have no files to show or to correct.
     }
     PredictedSamples predictions{m_folds.data().preprocessing, {}};

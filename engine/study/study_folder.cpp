@@ -97,7 +97,9 @@ std::string study::modelPath(const std::string& folder, Training training, std::
 
 Result<void> study::writeFoldModel(TrainedModel model, const Scenario& scenario, const std::string& path)
 {
-    model.backboneSource = scenario.model.backbone;
+    if (PatchInput* patches = model.patches()) {
+        patches->backboneSource = scenario.model.backbone;
+    }
     const Result<std::string> bytes = toOnnx(model);
     std::error_code ignored;  // Writing the file reports a better error.
     std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);

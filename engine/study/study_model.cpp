@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/study_model.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/study/bootstrap.h"
 #include "engine/study/study_folder.h"
@@ -81,19 +82,18 @@ Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folde
     GOSSIP_TRY(trained);
     GOSSIP_TRY(embedBackbone(*trained, study::modelPath(folder, training, model.site)));
     const StudyData& data = study.data;
-    const std::string goodClass = data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone;
-    const bool isThresholdChanged = model.point != study.defaultPoint();
-    trained->inspection = {goodClass, 0.0, isThresholdChanged};  // selectSite() sets the threshold.
+    trained->goodClass = data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone;
+    trained->calibration = {.isSetByHand = model.point != study.defaultPoint()};  // selectSite() sets the threshold.
     // The model warns of a part with fewer views than this. A site that takes fewer views than the others would
     // otherwise get that warning for every part.
     trained->views.count = int(std::min(std::uint32_t(trained->views.count), data.sites[model.site].views));
-    trained->sites.clear();
     for (const StudyModel& each : studyModels(study, folder)) {
         const bool isSameModel = each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site);
         if (isSameModel) {
             const SiteCurve& result = curveOfModel(study, each);
             const double threshold = thresholdOf(study, {each.arm, each.site, model.point});
-            trained->sites.push_back({data.sites[each.site].name, threshold, result.scaling, result.heatScale});
+            trained->calibration->sites.push_back(
+                {data.sites[each.site].name, threshold, result.scaling, result.heatScale});
         }
     }
     GOSSIP_TRY(selectSite(*trained, data.sites[model.site].name));

@@ -292,7 +292,7 @@ Result<TrainedModel> readFoldModel(const Study& study, const std::string& folder
 {
     Result<TrainedModel> model = readModel(modelPath(folder, training, site));
     if (model && !hasSomethingToLearn(study, training.arm, site)) {
-        std::ranges::fill(model->parameters, 0.0F);
+        std::ranges::fill(model->network.parameters, 0.0F);
     }
     return model;
 }

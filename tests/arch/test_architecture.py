@@ -14,9 +14,9 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("app", "datasets", "engine", "ui")
 MAX_FILES_PER_FOLDER = 40
 # A layer includes only its own headers and those of layers with a lower number.
-LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engine/scenario/": 3, "datasets/": 3,
+LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engine/scenario/": 3,
           "engine/run/": 4, "engine/compare/": 5, "engine/study/": 5, "engine/lessons/": 5, "engine/remote/": 6,
-          "engine/report/": 6}
+          "engine/report/": 6, "datasets/": 7, "ui/": 8, "app/": 9}
 # The window, the command line and the readers of data do not reach into the engine's machinery.
 INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/(?!rule/rule\.h)\w+|run/(workers|clocks))/"
 # A namespace that only declares classes of another folder or library does not count.
@@ -89,6 +89,8 @@ def include_problem(path, header):
         return f"{header_layer} is not below {layer}"
     if re.match(INTERNAL, header) and not path.startswith("engine/"):
         return "it is internal to the engine"
+    if header.endswith("/import_spec.h") and re.match(r"engine/(exchange/|.*\.h$)", path):
+        return "an option of the import must not recompile the engine"
     if header.startswith("tests/") or (path.startswith("app/cli/") and header.startswith("ui/") and "/report/" not in header):
         return "it does not belong in this program"
 
@@ -99,7 +101,7 @@ def include_problem(path, header):
 
     own, other = (TARGETS.get(str(pathlib.PurePath(each).parent)) for each in (path, header))
     if own is None:
-        return None if area == "app" or feature == "examples" else "its folder belongs to no module"
+        return None if area == "app" else "its folder belongs to no module"
     if own != other and other not in DEPENDENCIES[own]:
         return f"{own} does not state {other} among its MODULES"
     return None
@@ -135,6 +137,10 @@ class Architecture(unittest.TestCase):
         planted = [(*violation, reason) for _, _, violation, reason in CONFINED] + [
             ("engine/core/a.h", '#include "engine/run/run.h"', "is not below"),
             ("engine/report/a.h", '#include "engine/remote/node/node_agent.h"', "is not below"),
+            ("engine/report/a.h", '#include "datasets/catalog/catalog.h"', "is not below"),
+            ("datasets/io/a.h", '#include "ui/report/canvas.h"', "is not below"),
+            ("engine/exchange/a.h", '#include "engine/core/spec/import_spec.h"', "must not recompile"),
+            ("engine/run/a.h", '#include "engine/core/spec/import_spec.h"', "must not recompile"),
             ("engine/run/metrics/a.h", '#include "engine/run/run.h"', "does not state"),
             ("datasets/io/a.h", '#include "engine/exchange/topology/topology.h"', "does not state"),
             ("app/cli/a.h", '#include "engine/run/clocks/scheduler.h"', "internal to the engine"),

@@ -3,6 +3,7 @@
 
 #include "datasets/images/image_source.h"
 #include "datasets/io/file_tree.h"
+#include "engine/core/spec/import_spec.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
+#include "engine/core/spec/import_spec.h"
 #include "tests/datasets/support/memory_tree.h"
 #include "tests/fuzz/fuzzed_archive.h"
 

@@ -15,10 +15,11 @@ constexpr ImageShape kPixel{1, 1, 1};
 std::vector<QByteArray> fuzz::seeds()
 {
     TrainedModel own;
-    own.layers = kLayers;
-    own.sampleShape = own.input = kPixel;
-    own.parameters = {1, 2, 3, 4, 5, 6};
-    own.mean = own.deviation = {1};
+    own.network.layers = kLayers;
+    own.network.input = kPixel;
+    own.input = PixelInput{kPixel};
+    own.network.parameters = {1, 2, 3, 4, 5, 6};
+    own.setNetworkScaling({{1}, {1}});
     own.classNames = {"b", "c"};
     const nn::StoredTensor one{{1}, {1}};
     return {QByteArray::fromStdString(*toSafetensors(own)),

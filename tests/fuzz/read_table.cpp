@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_source.h"
 #include "datasets/tables/table_values.h"
+#include "engine/core/spec/import_spec.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <algorithm>
@@ -33,7 +34,7 @@ static Result<void> importAndPredict(std::span<const std::uint8_t> bytes)
     GOSSIP_TRY(table);
     const datasets::TableScan scan{{{"a.csv", std::move(*table)}}};
     const DatasetSpec spec;
-    fuzz::must(datasets::layoutOf(scan, spec.import).columns.size() == scan.files[0].table.columns.size());
+    fuzz::must(datasets::layoutOf(scan, *spec.import).columns.size() == scan.files[0].table.columns.size());
     Result<datasets::Manifest> manifest = datasets::manifestOf(scan, spec);
     GOSSIP_TRY(manifest);
     for (const datasets::DataWarning& warning : manifest->warnings) {

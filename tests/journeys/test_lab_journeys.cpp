@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Follows a user through the real window and the command line, across restarts, and states what must stay equal.
 // Labels: threads long
+#include "datasets/catalog/catalog.h"
 #include "engine/lessons/lesson_catalog.h"
 #include "engine/report/report.h"
 #include "tests/support/programs.h"
@@ -192,7 +193,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
         QCOMPARE(test::cli({"run", folder + "/scenario.json", "-q", "-o", results.filePath("file")}).code, 0);
         QCOMPARE(curvesIn(results.filePath("file")), curves[side]);
 
-        const report::Blocks report = report::buildReport(folder.toStdString())->blocks;
+        const report::Blocks report = report::buildReport(folder.toStdString(), datasets::infoOf)->blocks;
         const auto listsFaults = [&](const report::Block& block) {
             const auto* table = std::get_if<report::Table>(&block);
             return table != nullptr && table->title.str() == "Faults and changes" &&

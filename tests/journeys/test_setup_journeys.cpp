@@ -294,7 +294,7 @@ private Q_SLOTS:
     {
         // This also looks up the recipes of the datasets that are not installed, and throws if one is missing.
         const std::vector<ScenarioDocument> recipes = dataRecipes();
-        for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
+        for (const DatasetInfo& dataset : datasets::catalog()) {
             const auto isItsRecipe = [&dataset](const ScenarioDocument& recipe) {
                 return recipe.scenario().dataset.id == dataset.id && recipe.scenario().effectiveTargetAccuracy() > 0.0;
             };

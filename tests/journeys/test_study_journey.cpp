@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Takes the window through a whole study, and checks that quitting and restarting between any two steps loses nothing.
 // Labels: threads long
+#include "datasets/review/review.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/model_files/onnx_reader.h"
-#include "engine/study/review/review.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/support/python_csv.h"
@@ -296,8 +297,8 @@ void TestStudyJourney::exportTheModel()
     save("Export the model", path);
     const Result<TrainedModel> model = readModel(path.toStdString());
     QVERIFY(model);
-    m_record["exported threshold"] = QString::number(model->inspection.threshold.value(), 'g', 17);
-    for (const float parameter : model->parameters) {
+    m_record["exported threshold"] = QString::number(model->inspection().threshold.value(), 'g', 17);
+    for (const float parameter : model->network.parameters) {
         m_record["exported parameters"] += QString::number(double(parameter), 'g', 9) + u' ';
     }
 }
@@ -348,7 +349,7 @@ void TestStudyJourney::earlierWorkCanBeSetAside()
     QVERIFY(shows("Your earlier settings") && shows("are applied."));
     click("Ignore the corrections");
     restart();
-    QVERIFY(shows("are ignored.") && import().scenario().dataset.import.corrections.empty());
+    QVERIFY(shows("are ignored.") && import().scenario().dataset.import->corrections.empty());
     click("Use the proposed settings");
     restart();
     QVERIFY(!shows("Your earlier settings") && shows("Are these folders sites?") && shows("are applied."));

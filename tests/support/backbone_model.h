@@ -17,23 +17,23 @@ namespace gossip::test {
 inline TrainedModel modelWithBackbone(const std::string& file, const ImageShape& images)
 {
     TrainedModel model;
-    model.backbone = *loadBackbone(file);
-    model.input = model.backbone->featureShape(images);
-    const int features = model.input.channels;
-    model.layers = {{.kind = LayerKind::patchHead, .units = 3, .goodUnit = 1}};
-    model.sampleShape = images;
-    model.dims = {{3, features, 1, 1}, {3}};
+    model.input = PatchInput{.shape = images, .backbone = *loadBackbone(file)};
+    model.network.input = model.patches()->backbone->featureShape(images);
+    const int features = model.network.input.channels;
+    model.network.layers = {{.kind = LayerKind::patchHead, .units = 3, .goodUnit = 1}};
+    model.network.dims = {{3, features, 1, 1}, {3}};
     RandomStream random(3, RandomPurpose::init, 0);
     for (int i = 0; i < 3 * features + 3; ++i) {
-        model.parameters.push_back(float(random.normal() / std::sqrt(features)));
+        model.network.parameters.push_back(float(random.normal() / std::sqrt(features)));
     }
+    auto& scaling = std::get<data::Standardization>(model.patches()->features);
     for (int i = 0; i < features; ++i) {
-        model.mean.push_back(float(random.uniform()));
-        model.deviation.push_back(float(1.0 + random.uniform()));
+        scaling.mean.push_back(float(random.uniform()));
+        scaling.deviation.push_back(float(1.0 + random.uniform()));
     }
     for (int channel = 0; channel < images.channels; ++channel) {
-        model.pixelStatistics.mean.push_back(float(90 + 10 * channel));
-        model.pixelStatistics.deviation.push_back(10.0F);
+        model.patches()->pixelStatistics.mean.push_back(float(90 + 10 * channel));
+        model.patches()->pixelStatistics.deviation.push_back(10.0F);
     }
     model.classNames = {"good", "dent", "scratch"};
     return model;
@@ -43,11 +43,13 @@ inline TrainedModel modelWithBackbone(const std::string& file, const ImageShape&
 inline void addRandomGaussian(TrainedModel& model)
 {
     RandomStream random(5, RandomPurpose::init, 0);
-    const std::size_t width = model.mean.size() / 3;
-    for (std::size_t i = 0; i < model.mean.size() * width; ++i) {
-        model.whitening.push_back(i % width <= i / width % width ? float(0.2 * random.normal()) : 0.0F);
+    data::PatchGaussian gaussian{model.networkScaling(), {}, {3.0F, -14.0F}};
+    const std::size_t features = gaussian.scaling.mean.size();
+    const std::size_t width = features / 3;
+    for (std::size_t i = 0; i < features * width; ++i) {
+        gaussian.whitening.push_back(i % width <= i / width % width ? float(0.2 * random.normal()) : 0.0F);
     }
-    model.heatScale = {3.0F, -14.0F};
+    model.patches()->features = gaussian;
 }
 
 inline LabeledSamples randomImages(const ImageShape& shape, std::size_t count)
@@ -64,32 +66,34 @@ inline LabeledSamples randomImages(const ImageShape& shape, std::size_t count)
 /// Applies the head of modelWithBackbone() by hand to the features of the first image in \p pixels.
 inline std::vector<double> logitsOf(const TrainedModel& model, std::span<const std::uint8_t> pixels)
 {
-    const PatchFeatures image =
-        FeatureExtractor(model.backbone, model.sampleShape).extract(pixels.first(model.sampleShape.size()));
-    const std::size_t features = model.mean.size();
+    const PatchFeatures image = FeatureExtractor(model.patches()->backbone, model.sampleShape())
+                                    .extract(pixels.first(model.sampleShape().size()));
+    const data::Standardization scaling = model.networkScaling();
+    const data::PatchGaussian gaussian = model.gaussian() ? *model.gaussian() : data::PatchGaussian();
+    const std::size_t features = scaling.mean.size();
     const std::size_t patches = image.values.size() / features;
     const auto scoreOf = [&](std::size_t row, std::size_t patch) {
-        double score = 4.0 * double(model.parameters[3 * features + row]);
+        double score = 4.0 * double(model.network.parameters[3 * features + row]);
         for (std::size_t i = 0; i < features; ++i) {
             const double value = image.values[patch * features + i] / 1600.0;
-            score += double(model.parameters[row * features + i]) * (value - double(model.mean[i])) /
-                     double(model.deviation[i]);
+            score += double(model.network.parameters[row * features + i]) * (value - double(scaling.mean[i])) /
+                     double(scaling.deviation[i]);
         }
         return score;
     };
     const auto gaussianHeatOf = [&](std::size_t patch) {
         const std::size_t width = features / 3;
         double distance = 0.0;
-        for (std::size_t row = 0; row < model.whitening.size() / width; ++row) {
+        for (std::size_t row = 0; row < gaussian.whitening.size() / width; ++row) {
             double whitened = 0.0;
             for (std::size_t i = row - row % width; i <= row; ++i) {
-                whitened += double(model.whitening[row * width + i % width]) *
-                            (image.values[patch * features + i] / 1600.0 - double(model.mean[i])) /
-                            double(model.deviation[i]);
+                whitened += double(gaussian.whitening[row * width + i % width]) *
+                            (image.values[patch * features + i] / 1600.0 - double(scaling.mean[i])) /
+                            double(scaling.deviation[i]);
             }
             distance += whitened * whitened;
         }
-        return distance > 0.0 ? double(model.heatScale.gain) * std::log(distance) + double(model.heatScale.offset)
+        return distance > 0.0 ? double(gaussian.heatScale.gain) * std::log(distance) + double(gaussian.heatScale.offset)
                               : 0.0;
     };
     double odds = 0.0;

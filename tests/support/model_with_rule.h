@@ -11,7 +11,11 @@ inline Result<void> copyWithRule(const std::string& from, const std::string& to,
 {
     Result<TrainedModel> model = readModel(from);
     GOSSIP_TRY(model);
-    model->inspection = rule;
+    model->goodClass = rule.goodClass;
+    model->calibration.reset();
+    if (rule.threshold) {
+        model->calibration = Calibration{*rule.threshold};
+    }
     return writeModel(*model, to);
 }
 

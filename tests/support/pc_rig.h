@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/catalog/catalog.h"
 #include "engine/core/platform/files.h"
 #include "engine/remote/node/multiplexer.h"
 #include "engine/remote/node/node.h"
@@ -73,7 +74,11 @@ struct Insider {
 struct PcRig {
     [[nodiscard]] NodeOptions optionsOf(const std::string& name) const
     {
-        return {.folder = temporary.path().toStdString() + "/" + name, .name = name, .port = 0, .threads = 1};
+        return {.datasets = datasets::builtInSource(),
+                .folder = temporary.path().toStdString() + "/" + name,
+                .name = name,
+                .port = 0,
+                .threads = 1};
     }
     /// Makes \p name the leader, with a valid code.
     Node& lead(const std::string& name)

@@ -150,7 +150,7 @@ QString choiceText(std::string_view path, const std::string& value)
     if (path == "dataset.id") {
         gossip::DatasetSpec dataset;
         dataset.id = value;
-        return engineText(gossip::datasets::labelOf(dataset));
+        return engineText(gossip::datasets::infoOf(dataset).label);
     }
     return engineText(gossip::choiceLabel(path, value));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/report_dialog.h"
 
+#include "datasets/catalog/catalog.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
@@ -46,7 +47,7 @@ gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::rep
         GOSSIP_TRY(gossip::exportFolder(folder, path.toStdString(), {}, {translatorFor(language)}));
         return {};
     }
-    GOSSIP_TRY_ASSIGN(const auto document, gossip::report::buildReport(folder, options));
+    GOSSIP_TRY_ASSIGN(const auto document, gossip::report::buildReport(folder, gossip::datasets::infoOf, options));
     return writeReport(document, path.toStdString(), language);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_session.h"
 
+#include "datasets/catalog/catalog.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/export/run_export.h"
@@ -49,7 +50,7 @@ Result<void> writeComparisonFile(const ComparisonResult& result, const std::stri
         return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
                      {path.toStdString(), ".pdf, .csv, .xlsx, .png, .svg"});
     }
-    GOSSIP_TRY_ASSIGN(report::Document document, report::buildReport(folder));
+    GOSSIP_TRY_ASSIGN(report::Document document, report::buildReport(folder, datasets::infoOf));
     if (isChart) {  // An image has the report's caption, but only the chart that the page shows.
         document.blocks = report::comparisonOverview(result);
     }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/data_session.h"
 
+#include "datasets/proposal/model_decision.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/study/more_detail.h"
-#include "engine/study/proposal/model_decision.h"
 #include "engine/study/study_folder.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_content.h"
 
-#include "engine/study/proposal/inspect.h"
+#include "datasets/proposal/inspect.h"
 #include "ui/common/message_bar.h"
 #include "ui/compare/compare_page.h"
 #include "ui/data/data_page.h"

@@ -6,6 +6,7 @@
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
 #include "cli/shared_options.h"
+#include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/format.h"
@@ -162,9 +163,8 @@ Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments
         return error("--heat-map needs the pretrained model and a good class");
     }
     GOSSIP_TRY_ASSIGN(const StudyModel chosen, chooseStudyModel(study, arguments));
-    GOSSIP_TRY_ASSIGN(TrainedModel model, loadStudyModel(study, arguments.folder, chosen));
-    model.outputsHeatMap = arguments.heatMap;
-    GOSSIP_TRY(writeModel(model, arguments.file));
+    GOSSIP_TRY_ASSIGN(const TrainedModel model, loadStudyModel(study, arguments.folder, chosen));
+    GOSSIP_TRY(writeModel(model, arguments.file, {.outputsHeatMap = arguments.heatMap}));
     printRaisedFalseAlarmRate(study, chosen);
     if (study.verdict == StudyVerdict::checkData || study.verdict == StudyVerdict::notUsable) {
         const StudyPage page = studyPage(study);
@@ -221,7 +221,8 @@ Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArgument
 
 Result<int> exportDocument(const ExportArguments& arguments)
 {
-    GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(arguments.folder, arguments.pdf));
+    GOSSIP_TRY_ASSIGN(const report::Document document,
+                      report::buildReport(arguments.folder, datasets::infoOf, arguments.pdf));
     if (arguments.pdf.hasImages && document.studyImages.empty()) {
         return error("--images has no effect, because the folder of this study has no images");
     }

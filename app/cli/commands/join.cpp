@@ -8,6 +8,7 @@
 #include "cli/shared_options.h"
 #include "cli/study_progress.h"
 #include "cli/study_text.h"
+#include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/run/folder/summary_writer.h"
@@ -23,7 +24,7 @@ namespace {
 struct JoinArguments {
     std::string code;
     std::string leaderAddress;
-    NodeOptions node;
+    NodeOptions node{datasets::builtInSource()};
     std::string data;
     Settings settings;
     std::string folder = "runs";

@@ -127,7 +127,7 @@ Json topologiesJson(std::optional<int> workers)
 Json datasetsJson()
 {
     Json list = Json::array();
-    for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
+    for (const DatasetInfo& dataset : datasets::catalog()) {
         list.push_back({{"id", dataset.id},
                         {"label", dataset.label},
                         {"help", dataset.help},
@@ -183,7 +183,7 @@ Json keysJson()
         if (field.type == FieldInfo::Type::choice) {
             key["choices"] = field.choices;
         } else if (field.path == "dataset.id") {
-            for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
+            for (const DatasetInfo& dataset : datasets::catalog()) {
                 key["choices"].push_back(dataset.id);
             }
         } else if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {

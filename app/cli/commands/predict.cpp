@@ -206,7 +206,7 @@ private:
         }
         object["probabilities"] = sample.answer.probabilities;
         const std::vector<float>& heat = sample.answer.heat;
-        const int columns = predictor().model().description().input.width;
+        const int columns = predictor().model().description().network.input.width;
         // The heat map has one value for each patch, row by row. It is empty if the model has none.
         for (auto row = heat.begin(); row != heat.end(); row += columns) {
             object["heat_map"].push_back(std::vector(row, row + columns));
@@ -309,7 +309,7 @@ private:
 Result<void> prepareHeatMapFolder(const std::string& folder, const ModelFile& model)
 {
     // Only the patch head on the pretrained backbone sets goodUnit, and only if there is a good class.
-    if (model.description().layers.front().goodUnit == 0) {
+    if (model.description().network.layers.front().goodUnit == 0) {
         return error("--heat-maps needs the pretrained model and a good class");
     }
     std::error_code failure;
@@ -345,9 +345,10 @@ int writeHeatMaps(const Predictor& predictor, const std::vector<SamplePrediction
 void printModelNotes(const ModelFile& model, const PredictArguments& arguments)
 {
     const TrainedModel& description = model.description();
-    if (description.sites.size() > 1 && arguments.site.empty() && !arguments.quiet) {
-        const char* const exception = description.isTable ? ", unless a row names its own" : "";
-        printDiagnostic("The model is set for the site " + description.site + exception + ". For another, add --site.",
+    if (description.sites().size() > 1 && arguments.site.empty() && !arguments.quiet) {
+        const char* const exception = model.isTabular() ? ", unless a row names its own" : "";
+        printDiagnostic("The model is set for the site " + description.calibration->site + exception +
+                            ". For another, add --site.",
                         kExitDone);
     }
     if (const std::optional<LocalizedText> warning = partialModelWarning(model.missingSites())) {

@@ -11,6 +11,7 @@
 #include "cli/scenario_file.h"
 #include "cli/several_nodes.h"
 #include "cli/shared_options.h"
+#include "datasets/catalog/catalog.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/rule/rule.h"
@@ -78,7 +79,7 @@ struct RunArguments {
     std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
     bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
     int pcs = 0;          ///< The number of PCs to wait for, or 0 for a run on this PC.
-    NodeOptions node;
+    NodeOptions node{datasets::builtInSource()};
     int threads = 0;
     LogLevel logLevel = LogLevel::info;
     bool ignoresLauncher = false;

@@ -11,7 +11,9 @@
 #include "cli/study_progress.h"
 #include "cli/study_text.h"
 #include "cli/user_data.h"
+#include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/scenario/command_line.h"
@@ -47,7 +49,7 @@ struct StudyArguments {
     bool json = false;
     bool quiet = false;
     int pcs = 0;  ///< The number of PCs to wait for, or 0 for a study on this PC.
-    NodeOptions node;
+    NodeOptions node{datasets::builtInSource()};
 };
 
 /// Returns true if \p path is the user's data, and neither a scenario nor a study.
@@ -141,7 +143,7 @@ Result<Study> runStudyHere(const CLI::App& command, StudyOptions options)
 {
     options.load = [&command, load = options.load](const Scenario& scenario) -> Result<DatasetPtr> {
         Result<DatasetPtr> data = load(scenario);
-        if (data && !findGoodClass((*data)->classNames, scenario.dataset.import.goodClass)) {
+        if (data && !findGoodClass((*data)->classNames, scenario.dataset.import->goodClass)) {
             GOSSIP_TRY(refuseInspectionOptions(command));
         }
         return data;
@@ -234,7 +236,7 @@ Result<int> repeatEarlierStudy(const CLI::App& command, const StudyArguments& ar
     StudyOptions options = studyOptionsOf(arguments);
     options.scenario = withCorrectionsOf(earlier.scenario, earlier, arguments.path);
     std::error_code unreadable;
-    if (!std::filesystem::exists(options.scenario->dataset.import.corrections, unreadable)) {
+    if (!std::filesystem::exists(options.scenario->dataset.import->corrections, unreadable)) {
         return error("%1 has no corrections.csv. Correct labels in the window's Review, or write that list with the "
                      "columns sample and class",
                      {arguments.path});

@@ -4,6 +4,7 @@
 #include "datasets/common/manifest.h"
 #include "datasets/images/lists/file_finder.h"
 #include "datasets/tables/csv_table.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <cstddef>
 #include <memory>

@@ -6,6 +6,7 @@
 #include "engine/compare/plan/variant_names.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/core/json/simple_values.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/scenario/key_labels.h"
@@ -215,7 +216,7 @@ Result<void> countDefectsForSearch(PlanDraft& draft)
         return {};
     }
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, draft.datasetOf(common));
-    const int defects = data ? testedDefectsOf(*data, common.dataset.import.goodClass) : kMinTestedDefects;
+    const int defects = data ? testedDefectsOf(*data, common.dataset.import->goodClass) : kMinTestedDefects;
     if (defects < kMinTestedDefects) {
         draft.plan.tooFewDefects = defects;
     }

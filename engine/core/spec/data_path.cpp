@@ -2,6 +2,7 @@
 #include "engine/core/spec/data_path.h"
 
 #include "engine/core/platform/standard_folders.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <filesystem>
 
@@ -42,7 +43,7 @@ bool holdsPath(std::string_view key, const std::string& value)
 std::vector<std::pair<std::string, std::string*>> pathsOf(Scenario& scenario)
 {
     // The members are in the order of kPathKeys.
-    const std::array members{&scenario.dataset.path, &scenario.dataset.import.corrections, &scenario.model.init,
+    const std::array members{&scenario.dataset.path, &scenario.dataset.import->corrections, &scenario.model.init,
                              &scenario.model.backbone};
     std::vector<std::pair<std::string, std::string*>> paths;
     for (std::size_t i = 0; i < members.size(); ++i) {

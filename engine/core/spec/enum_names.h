@@ -80,42 +80,9 @@ struct EnumNames<Metric> {
 };
 
 template <>
-struct EnumNames<ImportColor> {
-    static constexpr std::array<std::pair<ImportColor, const char*>, 3> kAll{
-        {{ImportColor::automatic, "auto"}, {ImportColor::gray, "gray"}, {ImportColor::rgb, "rgb"}}};
-};
-
-template <>
-struct EnumNames<ImportFit> {
-    static constexpr std::array<std::pair<ImportFit, const char*>, 3> kAll{
-        {{ImportFit::pad, "pad"}, {ImportFit::stretch, "stretch"}, {ImportFit::cut, "cut"}}};
-};
-
-template <>
-struct EnumNames<ImportRange> {
-    static constexpr std::array<std::pair<ImportRange, const char*>, 2> kAll{
-        {{ImportRange::automatic, "auto"}, {ImportRange::full, "full"}}};
-};
-
-template <>
-struct EnumNames<MissingValues> {
-    static constexpr std::array<std::pair<MissingValues, const char*>, 2> kAll{
-        {{MissingValues::fill, "fill"}, {MissingValues::drop, "drop"}}};
-};
-
-template <>
 struct EnumNames<Answer> {
     static constexpr std::array<std::pair<Answer, const char*>, 3> kAll{
         {{Answer::unanswered, "ask"}, {Answer::yes, "yes"}, {Answer::no, "no"}}};
-};
-
-template <>
-struct EnumNames<FolderRole> {
-    static constexpr std::array<std::pair<FolderRole, const char*>, 5> kAll{{{FolderRole::site, "site"},
-                                                                             {FolderRole::split, "split"},
-                                                                             {FolderRole::label, "class"},
-                                                                             {FolderRole::part, "part"},
-                                                                             {FolderRole::ignore, "ignore"}}};
 };
 
 template <>

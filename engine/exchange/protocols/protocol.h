@@ -98,7 +98,7 @@ struct ProtocolFailure : std::runtime_error {
 
 /// A communication protocol: decides what a worker sends, to which workers and when, and how it combines what it
 /// receives. There is one instance per worker, and the same class runs unchanged on the simulated clock, the live clock
-/// and real PCs. To add one, derive from this class and see registration.h; engine/examples/custom_protocol.cpp is a
+/// and real PCs. To add one, derive from this class and see registration.h; app/examples/custom_protocol.cpp is a
 /// short example.
 ///
 /// A step consists of beforeStep(), the gradient, the optimizer's update of the current parameters, and afterStep().

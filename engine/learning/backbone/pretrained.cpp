@@ -419,4 +419,12 @@ Result<void> installBackbone(const PretrainedBackbone& backbone, const std::stri
     return storeBackbone(backbone, *bytes);
 }
 
+bool isBackboneInstalled(const std::string& backbone)
+{
+    const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
+    const std::string path = pretrained != nullptr ? installedPath(*pretrained) : backbone;
+    std::error_code unreadable;
+    return std::filesystem::exists(path, unreadable);
+}
+
 }  // namespace gossip

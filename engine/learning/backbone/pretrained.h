@@ -37,6 +37,8 @@ std::string weightsChecksum(std::string_view bytes);
 /// Returns the file of the backbone in the user's or the system's data folder, or an empty string if it is not
 /// installed.
 std::string installedPath(const PretrainedBackbone& backbone);
+/// \param backbone  As in `model.backbone`.
+bool isBackboneInstalled(const std::string& backbone);
 /// Reads the installed file and returns whether it has the right checksum.
 bool isInstalledIntact(const PretrainedBackbone& backbone);
 

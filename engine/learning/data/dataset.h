@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -42,7 +43,7 @@ struct Standardization {
 struct SiteScaling : Standardization {
     SiteScaling(Standardization overall = {}) : Standardization(std::move(overall)) {}  // NOLINT(*-explicit-*)
 
-    /// See LabeledSamples::products. The entry is empty or absent for a product that the site has not trained on.
+    /// See SampleOrigin::product. The entry is empty or absent for a product that the site has not trained on.
     std::vector<Standardization> byProduct;
 
     /// Returns true if the site has statistics of \p product.
@@ -120,32 +121,36 @@ struct ViewRule {
     int count = 1;  ///< The number of views that a complete part has.
 };
 
+/// Where a sample of a user's data came from.
+struct SampleOrigin {
+    std::string name = {};  ///< Its file or row, relative to the source.
+    /// A hash by which corrections identify the sample. Unlike `key`, it tells apart rows that are equal by chance.
+    std::uint64_t content = 0;
+    std::uint64_t key = 0;  ///< A hash of its contents, which depends neither on names nor on other samples.
+    /// It is equal for samples that must share a split or fold, such as those of one part or lot.
+    std::uint32_t part = 0;
+    /// It is equal for the views of one part, which get one verdict. It is unset if no part has several views.
+    std::optional<std::uint32_t> viewOf = {};
+    /// For a table with a product column: the index among the categories of that column.
+    std::optional<std::uint16_t> product = {};
+    std::vector<std::uint32_t> imputedInputs = {};  ///< For a table: the values that replace a missing number.
+};
+
 /// The samples and labels of one split (training, validation or test) of a dataset. One of `pixels`, `values` and
 /// `patches` is filled.
 struct LabeledSamples {
-    std::vector<std::uint8_t> pixels;        ///< Image data: N × C × H × W, planar, 0–255.
-    std::vector<std::uint16_t> labels;       ///< N class indices, each less than the number of classes.
-    std::vector<float> values = {};          ///< Tabular data: N × columns. Columns take the place of channels.
-    std::vector<std::uint16_t> groups = {};  ///< N indices into Dataset::groupNames, or empty if there are no groups.
-    /// User datasets only: the file or row of each sample, relative to the source.
-    std::vector<std::string> names = {};
-    /// N numbers that are equal for samples that must share a split or fold, such as those of one part or lot. It is
-    /// empty if every sample stands alone.
-    std::vector<std::uint32_t> parts = {};
-    /// User datasets only: N hashes of the contents, which depend neither on names nor on other samples.
-    std::vector<std::uint64_t> keys = {};
-    std::vector<bool> isImputed = {};  ///< For each of `values`, whether it replaces a missing number. May be empty.
+    std::vector<std::uint8_t> pixels;   ///< Image data: N × C × H × W, planar, 0–255.
+    std::vector<std::uint16_t> labels;  ///< N class indices, each less than the number of classes.
+    std::vector<float> values = {};     ///< Tabular data: N × columns. Columns take the place of channels.
     std::vector<PatchFeatures> patches = {};
-    /// For a table with a product column: N indices into the categories of that column. Otherwise it is empty.
-    std::vector<std::uint16_t> products = {};
-    /// User datasets only: N hashes by which corrections identify their samples. Unlike `keys`, they tell apart rows
-    /// that are equal by chance.
-    std::vector<std::uint64_t> contents = {};
-    /// N numbers that are equal for the views of one part, which get one verdict. Empty if no part has several views.
-    std::vector<std::uint32_t> viewOf = {};
+    std::vector<std::uint16_t> groups = {};  ///< N indices into Dataset::groupNames, or empty if there are no groups.
+    std::vector<SampleOrigin> origins = {};  ///< N entries for a user dataset, and otherwise none.
 
     [[nodiscard]] std::size_t count() const { return labels.size(); }
-    [[nodiscard]] std::size_t productOf(std::size_t index) const { return products.empty() ? 0 : products[index]; }
+    [[nodiscard]] std::size_t productOf(std::size_t index) const
+    {
+        return origins.empty() ? 0 : origins[index].product.value_or(0);
+    }
 };
 
 /// A complete dataset in memory. It is immutable once shared and can then be read from any thread.
@@ -173,7 +178,7 @@ struct Dataset {
     std::shared_ptr<const Backbone> backbone = {};  ///< Null unless it has computed `features`.
     /// What the trained layers read instead of the samples, with the same splits, order and labels. For images, these
     /// are a backbone's patches; see addFeatures(). In a study, a table's row is followed by a copy that its site has
-    /// standardized; TrainedModel::repeatsRows() says why.
+    /// standardized; TableInput::nominal says why.
     std::shared_ptr<const Dataset> features = {};
     /// For such a table: the statistics of all training rows, followed by those of the first site.
     data::Standardization tableScaling = {};

@@ -40,9 +40,9 @@ struct InitFile {
 Result<InitFile> readOnnxInit(std::string_view bytes, const std::string& path)
 {
     GOSSIP_TRY_ASSIGN(TrainedModel model, fromOnnx(bytes, path));
-    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.layers, model.input));
+    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.network.layers, model.network.input));
     nn::StoredWeights weights;
-    auto next = model.parameters.begin();
+    auto next = model.network.parameters.begin();
     for (const nn::ParameterShape& parameter : nn::parameterShapes(shapes)) {
         const auto end = next + std::ptrdiff_t(parameter.count());
         weights.tensors[parameter.name] = {parameter.dims, {next, end}};
@@ -69,7 +69,7 @@ Result<InitFile> readInitFile(std::string path)
     InitFile file{std::move(weights)};
     if (file.weights.metadata.contains(kProvenanceName)) {
         file.recorded.emplace();
-        const std::string invalidEntry = applyMetadata(file.weights.metadata, *file.recorded, {});
+        const std::string invalidEntry = applyMetadata(file.weights.metadata, *file.recorded);
         if (!invalidEntry.empty()) {
             return error(GOSSIP_TEXT("The model %1 uses a feature that this version of Gossip Lab does not support "
                                      "(%2). Use the version that exported it."),
@@ -96,17 +96,18 @@ Error needsSetting(const std::string& path, const char* key, const std::string& 
 
 Result<void> checkSameBackbone(const TrainedModel& model, const Dataset& dataset, const std::string& path)
 {
-    if (!model.whitening.empty()) {  // Only a study fits a Gaussian, whose heat map the head has learned to correct.
+    if (model.gaussian() != nullptr) {  // Only a study fits a Gaussian, whose heat map the head has learned to correct.
         return error(GOSSIP_TEXT("model.init: %1 comes from a study. To improve it, repeat the study."), {path});
     }
-    if (!model.backbone && dataset.backbone) {
+    const BackbonePtr backbone = model.patches() != nullptr ? model.patches()->backbone : nullptr;
+    if (!backbone && dataset.backbone) {
         return error(GOSSIP_TEXT("model.init: %1 was trained without a backbone. Remove model.backbone or model.init."),
                      {path});
     }
-    if (model.backbone && (!dataset.backbone || model.backbone->checksum != dataset.backbone->checksum)) {
+    if (backbone && (!dataset.backbone || backbone->checksum != dataset.backbone->checksum)) {
         return error(GOSSIP_TEXT("model.init: %1 was trained with the backbone %2. Set model.backbone to exactly those "
                                  "weights, or remove model.init."),
-                     {path, model.backbone->name});
+                     {path, backbone->name});
     }
     return {};
 }
@@ -225,18 +226,18 @@ Result<void> matchColumns(const nlohmann::json& trained, const nlohmann::json& c
 Result<data::Standardization> keptStandardization(const TrainedModel& model, const Dataset& dataset,
                                                   const std::string& path)
 {
-    data::Standardization scaling{model.mean, model.deviation};
+    data::Standardization scaling = model.networkScaling();
     const Error otherData = error(GOSSIP_TEXT("model.init: %1 was trained on another kind or size of input. Choose a "
                                               "model that was trained on data like this, or remove model.init."),
                                   {path});
-    if (model.isTable != isTable(dataset)) {
+    if ((model.table() != nullptr) != isTable(dataset)) {
         return otherData;
     }
     try {
         if (!model.preprocessing.empty() && !dataset.preprocessing.empty()) {
             const nlohmann::json trained = nlohmann::json::parse(model.preprocessing);
             const nlohmann::json current = nlohmann::json::parse(dataset.preprocessing);
-            if (model.isTable) {
+            if (model.table() != nullptr) {
                 GOSSIP_TRY(matchColumns(trained.at("columns"), current.at("columns"), scaling.mean, path));
             } else {
                 GOSSIP_TRY(checkSameImages(trained, current, path));
@@ -245,7 +246,7 @@ Result<data::Standardization> keptStandardization(const TrainedModel& model, con
     } catch (const nlohmann::json::exception&) {
         return otherData;
     }
-    if (model.sampleShape != dataset.shape || int(scaling.mean.size()) != dataset.modelInputs().shape.channels) {
+    if (model.sampleShape() != dataset.shape || int(scaling.mean.size()) != dataset.modelInputs().shape.channels) {
         return otherData;
     }
     return scaling;
@@ -325,12 +326,12 @@ Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& d
     if (file.recorded) {
         GOSSIP_TRY(checkSameBackbone(*file.recorded, dataset, path));
         GOSSIP_TRY_ASSIGN(scaling, keptStandardization(*file.recorded, dataset, path));
-        GOSSIP_TRY(checkSameLayers(file.recorded->layers, layers, path));
+        GOSSIP_TRY(checkSameLayers(file.recorded->network.layers, layers, path));
     }
     GOSSIP_TRY_ASSIGN(std::vector<float> parameters, fittedParameters(file, layers, input, dataset.classNames, path));
     InitialModel initial{std::move(parameters), std::move(scaling)};
     if (file.recorded) {
-        initial.trainedImages = file.recorded->trainedImages;
+        initial.trainedImages = file.recorded->origin.trainedImages;
         std::ranges::copy_if(file.recorded->classNames, std::back_inserter(initial.droppedClasses),
                              [&dataset](const std::string& name) { return !findClassName(dataset.classNames, name); });
     } else if (nn::storedOutputCount(file.weights, layers) == int(dataset.classNames.size())) {
@@ -343,7 +344,8 @@ std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Data
 {
     constexpr std::size_t kMaxImages = 100'000;  // They take 2 MB in a model file.
     std::set<std::uint64_t> all(initial.trainedImages.begin(), initial.trainedImages.end());
-    if (!dataset.train.names.empty()) {  // Only user datasets have names. A table has no pixels and so adds nothing.
+    if (!dataset.train.origins
+             .empty()) {  // Only user datasets have origins. A table has no pixels and so adds nothing.
         std::ranges::copy(data::imageChecksums(dataset.train), std::inserter(all, all.end()));
     }
     const auto kept = std::ptrdiff_t(std::min(all.size(), kMaxImages));
@@ -366,7 +368,7 @@ std::string initialModelProvenance(const std::string& path)
     if (!file || !file->recorded) {
         return {};
     }
-    return file->recorded->provenance;
+    return file->recorded->origin.provenance;
 }
 
 }  // namespace gossip

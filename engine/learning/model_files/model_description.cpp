@@ -37,11 +37,11 @@ Description describePixelLevel(double level)
 /// \param stored  Dataset::preprocessing. It is empty for built-in datasets, whose models take padded images.
 Description describeImagePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
-    const ImageShape& shape = model.sampleShape;
+    const ImageShape shape = model.sampleShape();
     const auto average = [](const std::vector<float>& values) {
         return std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
     };
-    const data::Standardization pixels = sampleStatistics(model);
+    const data::Standardization& pixels = model.sampleStatistics();
     const auto range = stored.value("range", std::array{0.0, 65535.0});
     Names pixelTypes{"uint8"};
     if (!model.preprocessing.empty()) {
@@ -84,7 +84,7 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
     } else {
         column["fill"] = fill;
         column["offset"] = stored.value("offset", 0.0);
-        const data::Standardization statistics = sampleStatistics(model);
+        const data::Standardization& statistics = model.sampleStatistics();
         if (input < statistics.mean.size()) {
             column["mean"] = stored.value("offset", 0.0) + double(statistics.mean[input]);
             column["deviation"] = statistics.deviation[input];
@@ -104,19 +104,20 @@ std::vector<float> withTailReplaced(std::vector<float> values, const std::vector
 /// \p scaling does not fit a row.
 Description describeScalingInputs(const TrainedModel& model, const data::Standardization& scaling)
 {
-    const std::size_t rowSize = model.sampleShape.size();
+    const std::size_t rowSize = model.sampleShape().size();
     if (scaling.mean.size() != rowSize || scaling.deviation.size() != rowSize) {
         return nullptr;
     }
-    return {{kMeanInputName, withTailReplaced(model.mean, scaling.mean)},
-            {kDeviationInputName, withTailReplaced(model.deviation, scaling.deviation)}};
+    const data::Standardization both = model.networkScaling();
+    return {{kMeanInputName, withTailReplaced(both.mean, scaling.mean)},
+            {kDeviationInputName, withTailReplaced(both.deviation, scaling.deviation)}};
 }
 
 /// Lists the graph's mean and deviation for each site of a study's model, overall and by the index of the product.
 Description describeSiteScaling(const TrainedModel& model)
 {
     Description sites = Description::object();
-    for (const SiteCalibration& site : model.sites) {
+    for (const SiteCalibration& site : model.sites()) {
         Description products = Description::array();
         for (const data::Standardization& product : site.scaling.byProduct) {
             products.push_back(describeScalingInputs(model, product));
@@ -153,7 +154,7 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
         {"site_column", stored.value("site_column", "")},
         {"product_column", stored.value("product_column", "")},
         {"scaling", model.repeatsRows() ? describeSiteScaling(model) : Description::object()},
-        {"takes_scaling", model.takesScaling()},
+        {"takes_scaling", takesScaling(model)},
         {"steps",
          {"Find each column by its name, in the first row or else in header_row. Trim its cells.",
           "A column without categories gives one value: its number, or fill if the cell is empty.",
@@ -178,7 +179,7 @@ Description describePreprocessing(const TrainedModel& model)
 {
     try {
         const nlohmann::json stored = nlohmann::json::parse(model.preprocessing.empty() ? "{}" : model.preprocessing);
-        if (model.isTable) {
+        if (model.table() != nullptr) {
             return describeTablePreprocessing(stored, model);
         }
         return describeImagePreprocessing(stored, model);
@@ -189,8 +190,8 @@ Description describePreprocessing(const TrainedModel& model)
 
 Description describeInput(const TrainedModel& model)
 {
-    const ImageShape& shape = model.sampleShape;
-    if (model.isTable) {
+    const ImageShape shape = model.sampleShape();
+    if (model.table() != nullptr) {
         return {{"name", kTableInputName}, {"type", "float32"}, {"shape", Description::array({"N", shape.channels})}};
     }
     return {{"name", kImageInputName},
@@ -210,12 +211,12 @@ void addVerdictRule(Description& description, const TrainedModel& model)
     for (const char* key : {"good_class", "threshold", "score_threshold", "verdict"}) {
         description[key] = nullptr;
     }
-    const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
+    const std::optional<int> good = findGoodClass(model.classNames, model.goodClass);
     if (!good) {
         return;
     }
     description["good_class"] = model.classNames[std::size_t(*good)];
-    const std::optional<double>& threshold = model.inspection.threshold;
+    const std::optional<double> threshold = model.inspection().threshold;
     if (!threshold) {
         description["verdict"] = "OK if good_class is the most probable class, and otherwise NG.";
         return;
@@ -229,7 +230,7 @@ void addVerdictRule(Description& description, const TrainedModel& model)
 
 }  // namespace
 
-std::string describeModel(const TrainedModel& model, std::string_view onnx)
+std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx)
 {
     Description description{{"format", kModelDescriptionFormat},
                             {"schema_version", 1},
@@ -239,15 +240,15 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
     description["input"] = describeInput(model);
     description["outputs"] = Description::array({kProbabilitiesOutputName});
     description["preprocessing"] = describePreprocessing(model);
-    description[kProvenanceName] = model.provenance;
-    if (model.outputsHeatMap) {
+    description[kProvenanceName] = model.origin.provenance;
+    if (options.outputsHeatMap) {
         description["outputs"].push_back(kHeatMapOutputName);
     }
-    for (const SiteCalibration& site : model.sites) {
-        if (!model.whitening.empty() && site.name != model.site) {
+    for (const SiteCalibration& site : model.sites()) {
+        if (model.gaussian() != nullptr && site.name != model.calibration->site) {
             continue;  // The graph has the good patches of one site, which the thresholds of the others do not fit.
         }
-        description["site"] = model.site;
+        description["site"] = model.calibration->site;
         description["site_thresholds"][site.name] = probabilityOfScore(site.threshold);
         description["site_score_thresholds"][site.name] = site.threshold;
     }
@@ -256,15 +257,15 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
                                 {"count", model.views.count},
                                 {"verdict", "A part has the highest score of its views."}};
     }
-    if (model.inspection.isSetByHand) {
+    if (model.calibration && model.calibration->isSetByHand) {
         description["threshold_set_by_hand"] = true;
     }
-    if (!model.missingSites.empty()) {
-        description["missing_sites"] = model.missingSites;
+    if (!model.origin.missingSites.empty()) {
+        description["missing_sites"] = model.origin.missingSites;
     }
-    if (model.backbone) {
-        description["backbone"] = {{"name", model.backbone->name}, {"checksum", model.backbone->checksum}};
-        if (const PretrainedBackbone* pretrained = findPretrainedBackbone(model.backbone->name)) {
+    if (const PatchInput* patches = model.patches()) {
+        description["backbone"] = {{"name", patches->backbone->name}, {"checksum", patches->backbone->checksum}};
+        if (const PretrainedBackbone* pretrained = findPretrainedBackbone(patches->backbone->name)) {
             description["backbone"]["source"] = pretrained->repository;
             description["backbone"]["license"] = pretrained->licenseNote;
         }

@@ -14,7 +14,7 @@ inline constexpr const char* kModelDescriptionFormat = "gossiplab-model";
 /// Returns the JSON document that tells other programs how to use a model: its classes, its decision threshold, its
 /// input and outputs, and how a file becomes its input. resources/docs/files.md defines the keys, and predict.py reads
 /// them.
-/// \param onnx  The result of toOnnx() for \p model.
-std::string describeModel(const TrainedModel& model, std::string_view onnx);
+/// \param onnx  The result of toOnnx() for \p model and \p options.
+std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx);
 
 }  // namespace gossip

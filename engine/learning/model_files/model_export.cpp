@@ -34,26 +34,27 @@ bool isUnrelatedFile(const std::string& path)
 
 }  // namespace
 
-Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path)
+Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path,
+                                            const OnnxOptions& options)
 {
-    GOSSIP_TRY_ASSIGN(std::string onnx, toOnnx(model));
-    std::string description = describeModel(model, onnx);
+    GOSSIP_TRY_ASSIGN(std::string onnx, toOnnx(model, options));
+    std::string description = describeModel(model, options, onnx);
     std::vector<ExportedFile> files;
     files.push_back({path, std::move(onnx)});
-    if (model.backboneSource.empty()) {
+    if (!model.lacksBackbone()) {
         files.push_back({path + ".json", std::move(description)});
         files.push_back({path + ".py", kPredictScript});
     }
     return files;
 }
 
-Result<void> writeModel(const TrainedModel& model, const std::string& path)
+Result<void> writeModel(const TrainedModel& model, const std::string& path, const OnnxOptions& options)
 {
     if (lowercaseExtension(path) == "safetensors") {
         GOSSIP_TRY_ASSIGN(const std::string bytes, toSafetensors(model));
         return platform::writeFileAtomically(path, bytes);
     }
-    GOSSIP_TRY_ASSIGN(const std::vector<ExportedFile> files, onnxFiles(model, path));
+    GOSSIP_TRY_ASSIGN(const std::vector<ExportedFile> files, onnxFiles(model, path, options));
     for (const ExportedFile& file : files) {
         if (file.path != path && isUnrelatedFile(file.path)) {
             return error(GOSSIP_TEXT("Exporting the model would overwrite %1, which is not part of a model. Move that "

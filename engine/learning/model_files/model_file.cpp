@@ -31,10 +31,10 @@ Result<TrainedModel> loadCompleteModel(const std::string& path)
 /// Returns the standardization that is applied when the network's input is gathered.
 data::Standardization gatherScaling(const TrainedModel& model)
 {
-    data::Standardization scaling{model.mean, model.deviation};
+    data::Standardization scaling = model.networkScaling();
     if (model.repeatsRows()) {
         // ModelFile::predict() standardizes the second copy of a row, so it is left as it is here.
-        for (std::size_t i = model.sampleShape.size(); i < scaling.mean.size(); ++i) {
+        for (std::size_t i = model.sampleShape().size(); i < scaling.mean.size(); ++i) {
             scaling.mean[i] = 0.0F;
             scaling.deviation[i] = 1.0F;
         }
@@ -83,7 +83,7 @@ struct ModelFile::Impl {
     FlatArray parameters;
     Mutex mutex;
     std::vector<std::unique_ptr<nn::ExecutionSlot>> idleSlots GOSSIP_GUARDED_BY(mutex);
-    std::shared_ptr<const data::PatchGaussian> gaussian = {};  ///< Of the model's site; null without `whitening`.
+    std::shared_ptr<const data::PatchGaussian> gaussian = {};  ///< Of the model's site; null if it has none.
 };
 
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -103,32 +103,34 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
     nn::useOneThread();
     GOSSIP_TRY_ASSIGN(
         const auto net,
-        nn::Net::compile({.layers = model.layers, .input = model.input, .batch = 1, .inferenceBatch = 1}));
+        nn::Net::compile(
+            {.layers = model.network.layers, .input = model.network.input, .batch = 1, .inferenceBatch = 1}));
     FlatArray parameters(net->flatSize());
-    net->importPlain(std::exchange(model.parameters, {}), parameters);
+    net->importPlain(std::exchange(model.network.parameters, {}), parameters);
     const data::Standardization scaling = gatherScaling(model);
     // predict() turns such samples into the first layer's input itself, so the gatherer has nothing to crop.
-    const bool convertsSamples = model.backbone || model.repeatsRows();
-    const ImageShape& gatheredShape = convertsSamples ? model.input : model.sampleShape;
-    const data::BatchGatherer gather(gatheredShape, model.input, scaling);
+    const PatchInput* patches = model.patches();
+    const bool convertsSamples = patches != nullptr || model.repeatsRows();
+    const ImageShape gatheredShape = convertsSamples ? model.network.input : model.sampleShape();
+    const data::BatchGatherer gather(gatheredShape, model.network.input, scaling);
     std::unique_ptr<Impl> impl(new Impl{.model = model,
-                                        .statistics = sampleStatistics(model),
+                                        .statistics = model.sampleStatistics(),
                                         .extractor = {},
                                         .net = net,
                                         .gather = gather,
                                         .parameters = std::move(parameters),
                                         .mutex = {},
                                         .idleSlots = {}});
-    const auto selectedSite = std::ranges::find(model.sites, model.site, &SiteCalibration::name);
-    if (selectedSite != model.sites.end()) {
-        impl->statistics.byProduct = selectedSite->scaling.byProduct;
+    for (const SiteCalibration& site : model.sites()) {
+        if (site.name == model.calibration->site) {
+            impl->statistics.byProduct = site.scaling.byProduct;
+        }
     }
-    if (model.backbone && model.backboneSource.empty()) {
-        impl->extractor.emplace(model.backbone, model.sampleShape);
+    if (patches != nullptr && !model.lacksBackbone()) {
+        impl->extractor.emplace(patches->backbone, patches->shape);
     }
-    if (!model.whitening.empty()) {
-        impl->gaussian = std::make_shared<const data::PatchGaussian>(
-            data::PatchGaussian{{model.mean, model.deviation}, model.whitening, model.heatScale});
+    if (model.gaussian() != nullptr) {
+        impl->gaussian = std::make_shared<const data::PatchGaussian>(*model.gaussian());
     }
     return ModelFilePtr(new ModelFile(std::move(impl)));
 }
@@ -148,13 +150,13 @@ const std::vector<std::string>& ModelFile::classNames() const
 {
     return m_impl->model.classNames;
 }
-const ImageShape& ModelFile::shape() const
+ImageShape ModelFile::shape() const
 {
-    return m_impl->model.sampleShape;
+    return m_impl->model.sampleShape();
 }
 bool ModelFile::isTabular() const
 {
-    return m_impl->model.isTable;
+    return m_impl->model.table() != nullptr;
 }
 const std::string& ModelFile::preprocessing() const
 {
@@ -168,13 +170,13 @@ const std::vector<float>& ModelFile::deviation() const
 {
     return m_impl->statistics.deviation;
 }
-const InspectionRule& ModelFile::inspection() const
+InspectionRule ModelFile::inspection() const
 {
-    return m_impl->model.inspection;
+    return m_impl->model.inspection();
 }
 const std::vector<std::string>& ModelFile::missingSites() const
 {
-    return m_impl->model.missingSites;
+    return m_impl->model.origin.missingSites;
 }
 
 /// The network reads one of three inputs: the patch features of an image if the model has a backbone, two copies of a
@@ -183,7 +185,7 @@ Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index, 
 {
     const std::size_t size = shape().size();
     LabeledSamples inputs;
-    if (m_impl->model.backbone) {
+    if (m_impl->model.patches() != nullptr) {
         PatchFeatures image;
         if (samples.patches.empty()) {
             image = m_impl->extractor->extract(std::span(samples.pixels).subspan(index * size, size));

@@ -3,7 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/learning/model_files/onnx_writer.h"
+#include "engine/learning/model_files/trained_model.h"
 #include "engine/learning/scores/inspection.h"
 
 #include <cstddef>
@@ -40,16 +40,16 @@ public:
     ~ModelFile();
 
     [[nodiscard]] const std::vector<std::string>& classNames() const;
-    [[nodiscard]] const ImageShape& shape() const;  ///< The shape of an input sample; columns × 1 × 1 for a table.
-    [[nodiscard]] bool isTabular() const;           ///< True if the model takes table rows instead of images.
+    [[nodiscard]] ImageShape shape() const;  ///< The shape of an input sample; columns × 1 × 1 for a table.
+    [[nodiscard]] bool isTabular() const;    ///< True if the model takes table rows instead of images.
     /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
     /// dataset.
     [[nodiscard]] const std::string& preprocessing() const;
     /// The statistics of the training samples, with one value per channel or table input.
     [[nodiscard]] const std::vector<float>& mean() const;
     [[nodiscard]] const std::vector<float>& deviation() const;
-    [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
-    [[nodiscard]] const TrainedModel& description() const;   ///< Without its parameters.
+    [[nodiscard]] InspectionRule inspection() const;        ///< Its good class is empty if the model has no rule.
+    [[nodiscard]] const TrainedModel& description() const;  ///< Without its parameters.
     /// For a partial model of a run on several PCs, returns the PCs that its final averaging did not include.
     [[nodiscard]] const std::vector<std::string>& missingSites() const;
 

@@ -43,7 +43,7 @@ void GraphBuilder::addDense(std::size_t layer)
 /// branches no scales, because loadBackbone() has folded them into the linear layers.
 void GraphBuilder::addTransformerBlock(std::size_t firstLayer, std::int64_t tokens)
 {
-    const std::int64_t width = m_model.backbone->grid.channels;
+    const std::int64_t width = m_model.patches()->backbone->grid.channels;
     const std::string input = m_current;
     addInstanceNorm(tokens, Backbone::kEpsilon);
     const std::string normalized = m_current;
@@ -84,9 +84,9 @@ void GraphBuilder::addTransformerBlock(std::size_t firstLayer, std::int64_t toke
 void GraphBuilder::addBackbonePreprocessing()
 {
     constexpr int kSide = Backbone::kPatchSide;
-    const ImageShape& images = m_model.sampleShape;
-    const int rows = m_model.input.height;
-    const int columns = m_model.input.width;
+    const ImageShape images = m_model.sampleShape();
+    const int rows = m_model.network.input.height;
+    const int columns = m_model.network.input.width;
     if (images.channels == 1) {
         // This convolution copies the gray channel three times.
         addAttribute(addWithConstant("Conv", {1.0F, 1.0F, 1.0F}, {3, 1, 1, 1}), "kernel_shape", {1, 1});
@@ -112,9 +112,9 @@ void GraphBuilder::addBackbonePreprocessing()
 void GraphBuilder::addBackbone()
 {
     constexpr int kSide = Backbone::kPatchSide;
-    const Backbone& backbone = *m_model.backbone;
-    const ImageShape& images = m_model.sampleShape;
-    const auto [features, rows, columns] = m_model.input;
+    const Backbone& backbone = *m_model.patches()->backbone;
+    const ImageShape images = m_model.sampleShape();
+    const auto [features, rows, columns] = m_model.network.input;
     const int tokens = 1 + rows * columns;
     // The order matters, because fromOnnx() concatenates these tensors to restore Backbone::parameters.
     const std::vector<Backbone::Dense> layers = backbone.layers();
@@ -157,9 +157,9 @@ void GraphBuilder::addBackbone()
 /// withGaussian(). The grouped convolution applies each block's matrix, and the one with weights of 1 sums the squares.
 void GraphBuilder::addGaussian()
 {
-    const std::int64_t features = m_model.input.channels;
+    const std::int64_t features = m_model.network.input.channels;
     const auto blocks = std::int64_t(Backbone::kTaps.size());
-    addInitializer(kWhiteningTensorName, {features, features / blocks, 1, 1}, m_model.whitening);
+    addInitializer(kWhiteningTensorName, {features, features / blocks, 1, 1}, m_model.gaussian()->whitening);
     onnx::NodeProto& whitening = addNode("Conv", {kWhiteningTensorName});
     addAttribute(whitening, "kernel_shape", {1, 1});
     addAttribute(whitening, "group", blocks);
@@ -168,8 +168,8 @@ void GraphBuilder::addGaussian()
                  {1, 1});
     addWithConstant("Add", {data::PatchGaussian::kLeastDistance});
     addNode("Log");
-    addWithConstant("Mul", {m_model.heatScale.gain});
-    addWithConstant("Add", {m_model.heatScale.offset});
+    addWithConstant("Mul", {m_model.gaussian()->heatScale.gain});
+    addWithConstant("Add", {m_model.gaussian()->heatScale.offset});
 }
 
 /// Returns the name of the softmax of N × \p values, and continues with the logarithm of the sum of their exponentials,
@@ -197,7 +197,7 @@ std::string GraphBuilder::addLogSumExp(int values)
 /// give the same probabilities as patchHeadProgram(), whose comment explains the head.
 void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::string> parameters)
 {
-    const int patches = m_model.input.height * m_model.input.width;
+    const int patches = m_model.network.input.height * m_model.network.input.width;
     const std::string standardized = m_current;
     // The scores, N × classes × rows × columns, are W z + k b with k = kPatchBiasInput. They are computed as
     // k (W z/k + b), so that the file holds the trained parameters unchanged.
@@ -212,14 +212,15 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
     // The heat map, N × 1 × rows × columns, is the score of the good class, plus the Gaussian's heat if there is one.
     // Despite its name, that output scores a defect; see addGoodClassLogit(). goodUnit is counted from 1.
     addSlice(head.goodUnit - 1, head.goodUnit);
-    if (!m_model.whitening.empty()) {
+    if (m_model.gaussian() != nullptr) {
         const std::string correction = std::exchange(m_current, standardized);
         addGaussian();
         addNode("Add", {correction});
     }
-    if (m_model.outputsHeatMap) {
+    if (m_options.outputsHeatMap) {
         renameLatestOutput(kHeatMapOutputName);
-        declareFloatTensor(*m_graph.add_output(), kHeatMapOutputName, {1, m_model.input.height, m_model.input.width});
+        declareFloatTensor(*m_graph.add_output(), kHeatMapOutputName,
+                           {1, m_model.network.input.height, m_model.network.input.width});
     }
     // The log-odds of a defect, N × 1, are those of the patches' mean odds: log Σ exp(heat − log(patches)).
     flattenOnce();

@@ -23,12 +23,13 @@ void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dim
 /// later.
 class GraphBuilder {
 public:
-    GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)
+    GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model, const OnnxOptions& options)
         : m_graph(graph),
           m_model(model),
-          m_current(model.isTable ? kTableInputName : kImageInputName),
-          m_flat(model.isTable),
-          m_remaining(model.parameters)
+          m_options(options),
+          m_current(model.table() != nullptr ? kTableInputName : kImageInputName),
+          m_flat(model.table() != nullptr),
+          m_remaining(model.network.parameters)
     {}
 
     Result<void> build();
@@ -69,6 +70,7 @@ private:
 
     onnx::GraphProto& m_graph;
     const TrainedModel& m_model;
+    OnnxOptions m_options;
     std::string m_current;               // Name of the latest node's output.
     bool m_flat;                         // True once the output has the shape N × values.
     std::span<const float> m_remaining;  // The parameters of the layers that have not been added yet.

@@ -30,12 +30,11 @@ bool isValidNormalization(const data::Standardization& scaling, const ImageShape
 }
 
 /// The names are shown in warnings, so they must be few, short and free of control characters.
-bool hasValidMissingSites(const TrainedModel& model)
+bool areValidSiteNames(const std::vector<std::string>& names)
 {
     constexpr std::size_t kMaxNameLength = 200;
     const auto isPrintable = [](const std::string& name) { return name == truncateForDisplay(name, kMaxNameLength); };
-    return !model.missingSites.empty() && model.missingSites.size() <= std::size_t(kMaxMembers) &&
-           std::all_of(model.missingSites.begin(), model.missingSites.end(), isPrintable);
+    return !names.empty() && names.size() <= std::size_t(kMaxMembers) && std::ranges::all_of(names, isPrintable);
 }
 
 /// Returns the value of a metadata entry, or an empty string if it is missing.
@@ -54,14 +53,51 @@ void shapeField(JsonArchive& json, const char* key, ImageShape& shape)
     shape = {sides[0], sides[1], sides[2]};
 }
 
-void modelInputFields(JsonArchive& json, TrainedModel& model)
+/// The entry `input`, which has the same fields for every kind of input.
+struct InputEntry {
+    bool isTable = false;
+    ImageShape shape;
+    ImageShape window;              ///< TrainedNetwork::input.
+    data::Standardization scaling;  ///< Of the window, with the least contrast of the samples.
+};
+
+void inputEntryFields(JsonArchive& json, InputEntry& input)
 {
-    json.field("table", model.isTable);
-    shapeField(json, "shape", model.sampleShape);
-    shapeField(json, "window", model.input);
-    json.field("mean", model.mean);
-    json.field("deviation", model.deviation);
-    json.optionalField("least_contrast", model.leastContrast);
+    json.field("table", input.isTable);
+    shapeField(json, "shape", input.shape);
+    json.require("shape", !input.isTable || (input.shape.height == 1 && input.shape.width == 1));
+    shapeField(json, "window", input.window);
+    json.field("mean", input.scaling.mean);
+    json.field("deviation", input.scaling.deviation);
+    json.optionalField("least_contrast", input.scaling.leastContrast);
+}
+
+InputEntry inputEntryOf(const TrainedModel& model)
+{
+    InputEntry entry{model.table() != nullptr, model.sampleShape(), model.network.input, model.networkScaling()};
+    entry.scaling.leastContrast = model.sampleStatistics().leastContrast;
+    return entry;
+}
+
+/// Gives \p model the input of \p entry, whose scaling must fit its window.
+/// \param patches  Set if the file has a backbone.
+void applyInputEntry(const InputEntry& entry, std::optional<PatchInput> patches, TrainedModel& model)
+{
+    model.network.input = entry.window;
+    if (entry.isTable) {
+        TableInput table{.columns = entry.shape.channels};
+        if (std::int64_t{entry.window.channels} == 2 * std::int64_t{table.columns}) {
+            table.nominal.emplace();
+        }
+        model.input = table;
+    } else if (patches) {
+        patches->shape = entry.shape;
+        patches->pixelStatistics.leastContrast = entry.scaling.leastContrast;
+        model.input = std::move(*patches);
+    } else {
+        model.input = PixelInput{entry.shape};
+    }
+    model.setNetworkScaling(entry.scaling);
 }
 
 /// The probability is written for other programs. It cannot tell high thresholds apart, so only the score is used.
@@ -84,12 +120,19 @@ void viewRuleFields(JsonArchive& json, ViewRule& views)
     json.field("count", views.count);
 }
 
-void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
+void inspectionFields(JsonArchive& json, TrainedModel& model)
 {
-    json.field("good_class", rule.goodClass);
-    thresholdFields(json, rule.threshold);
-    if (json.isReading() || rule.isSetByHand) {
-        json.optionalField("set_by_hand", rule.isSetByHand);
+    json.field("good_class", model.goodClass);
+    std::optional<double> threshold = model.inspection().threshold;
+    thresholdFields(json, threshold);
+    if (!threshold) {
+        return;
+    }
+    if (json.isReading()) {
+        model.calibration = Calibration{*threshold};
+    }
+    if (json.isReading() || model.calibration->isSetByHand) {
+        json.optionalField("set_by_hand", model.calibration->isSetByHand);
     }
 }
 
@@ -110,43 +153,16 @@ void siteCalibrationFields(JsonArchive& entry, SiteCalibration& site, const Trai
     entry.optionalField("products", site.scaling.byProduct, [&model](JsonArchive& product, auto& scaling) {
         product.field("mean", scaling.mean);
         product.field("deviation", scaling.deviation);
-        const bool isEmptyOrValid = scaling.mean.empty() || isValidNormalization(scaling, model.sampleShape);
+        const bool isEmptyOrValid = scaling.mean.empty() || isValidNormalization(scaling, model.sampleShape());
         product.require("mean", model.repeatsRows() && isEmptyOrValid);
     });
-    if (!model.whitening.empty()) {
+    if (model.gaussian() != nullptr) {
         entry.field("heat_scale", site.heatScale, heatScaleFields);
-        entry.require("mean", isValidNormalization(site.scaling, model.input));
+        entry.require("mean", isValidNormalization(site.scaling, model.network.input));
     }
-    entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape));
+    entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape()));
 }
 
-/// Lists the entries of every model whose values are JSON, except for its layers.
-void modelEntries(JsonArchive& json, TrainedModel& model)
-{
-    json.field("class_names", model.classNames);
-    json.require("class_names", !model.classNames.empty() && model.classNames.size() <= kMaxModelClasses);
-    json.field("input", model, modelInputFields);
-    json.require("input", isValidNormalization({model.mean, model.deviation}, model.input));
-    if (json.isReading() || !model.inspection.goodClass.empty()) {
-        json.optionalField("inspection", model.inspection, inspectionRuleFields);
-    }
-    if (json.isReading() || model.views.count > 1) {
-        json.optionalField("views", model.views, viewRuleFields);
-    }
-    json.optionalField("missing_sites", model.missingSites);
-    if (json.isReading() && !json.input("missing_sites").is_null()) {
-        json.require("missing_sites", hasValidMissingSites(model));
-    }
-    json.optionalField("trained_images", model.trainedImages);
-    json.optionalField("sites", model.sites, [&model](JsonArchive& entry, SiteCalibration& site) {
-        siteCalibrationFields(entry, site, model);
-    });
-    if (!model.sites.empty()) {
-        json.field("site", model.site);
-    }
-}
-
-/// Like modelEntries(), for a model with a backbone.
 void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
 {
     json.field("backbone", backbone, [](JsonArchive& entry, Backbone& identity) {
@@ -154,13 +170,41 @@ void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
         entry.require("name", identity.name == truncateForDisplay(identity.name, kMaxShownPathLength));
         entry.field("checksum", identity.checksum);
     });
-    json.field("pixel_statistics", model.pixelStatistics, [](JsonArchive& entry, data::Standardization& statistics) {
+    PatchInput& input = *model.patches();
+    json.field("pixel_statistics", input.pixelStatistics, [](JsonArchive& entry, data::Standardization& statistics) {
         entry.field("mean", statistics.mean);
         entry.field("deviation", statistics.deviation);
     });
-    json.require("pixel_statistics", isValidNormalization(model.pixelStatistics, model.sampleShape));
-    if (!model.whitening.empty()) {
-        json.field("heat_scale", model.heatScale, heatScaleFields);
+    json.require("pixel_statistics", isValidNormalization(input.pixelStatistics, input.shape));
+    if (auto* gaussian = std::get_if<data::PatchGaussian>(&input.features)) {
+        json.field("heat_scale", gaussian->heatScale, heatScaleFields);
+    }
+}
+
+/// Lists the entries whose values are JSON, except for the layers, the input and the backbone.
+void modelEntries(JsonArchive& json, TrainedModel& model)
+{
+    json.field("class_names", model.classNames);
+    json.require("class_names", !model.classNames.empty() && model.classNames.size() <= kMaxModelClasses);
+    if (json.isReading() || !model.goodClass.empty()) {
+        json.optionalField("inspection", model, inspectionFields);
+    }
+    if (json.isReading() || model.views.count > 1) {
+        json.optionalField("views", model.views, viewRuleFields);
+    }
+    json.optionalField("missing_sites", model.origin.missingSites);
+    if (json.isReading() && !json.input("missing_sites").is_null()) {
+        json.require("missing_sites", areValidSiteNames(model.origin.missingSites));
+    }
+    json.optionalField("trained_images", model.origin.trainedImages);
+    if (!model.calibration) {
+        return;
+    }
+    json.optionalField("sites", model.calibration->sites, [&model](JsonArchive& entry, SiteCalibration& site) {
+        siteCalibrationFields(entry, site, model);
+    });
+    if (!model.sites().empty()) {
+        json.field("site", model.calibration->site);
     }
 }
 
@@ -184,17 +228,19 @@ void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* ke
 Metadata metadataOf(TrainedModel model)
 {
     JsonArchive json;
+    InputEntry input = inputEntryOf(model);
+    json.field("input", input, inputEntryFields);
     modelEntries(json, model);
-    json.derived("layers", layersFormat().write(model.layers));
-    Metadata metadata{{kProvenanceName, model.provenance}};
+    json.derived("layers", layersFormat().write(model.network.layers));
+    Metadata metadata{{kProvenanceName, model.origin.provenance}};
     if (!model.preprocessing.empty()) {
         metadata["preprocessing"] = model.preprocessing;
     }
-    if (model.backbone) {
-        Backbone backbone{model.backbone->name, model.backbone->checksum};
+    if (const PatchInput* patches = model.patches()) {
+        Backbone backbone{patches->backbone->name, patches->backbone->checksum};
         backboneEntries(json, model, backbone);
-        if (!model.backboneSource.empty()) {
-            metadata["backbone_source"] = model.backboneSource;
+        if (model.lacksBackbone()) {
+            metadata["backbone_source"] = patches->backboneSource;
         }
     }
     for (const auto& [key, value] : json.output().items()) {
@@ -204,7 +250,7 @@ Metadata metadataOf(TrainedModel model)
     return metadata;
 }
 
-std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters)
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model, PatchTensors tensors)
 {
     JsonArchive::Input entries = JsonArchive::Input::object();
     for (const auto& [key, value] : metadata) {
@@ -212,23 +258,37 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
         entries[key] = JsonArchive::Input::parse(value, nullptr, false);
     }
     JsonArchive json(entries);
-    modelEntries(json, model);
-    readLayersEntry(json, metadata, "layers", model.layers);
-    model.provenance = metadataValue(metadata, kProvenanceName);
-    model.preprocessing = metadataValue(metadata, "preprocessing");
-    if (metadata.contains("backbone")) {
-        const auto backbone = std::make_shared<Backbone>();
-        model.backbone = backbone;
-        model.backboneSource = metadataValue(metadata, "backbone_source");
-        json.require("backbone_source",
-                     model.backboneSource == truncateForDisplay(model.backboneSource, kMaxShownPathLength));
-        backboneEntries(json, model, *backbone);
-        if (model.backboneSource.empty()) {
+    InputEntry input;
+    json.field("input", input, inputEntryFields);
+    const bool hasBackbone = metadata.contains("backbone");
+    json.require("input", isValidNormalization(input.scaling, input.window) && !(input.isTable && hasBackbone));
+    json.require("parameters", hasBackbone || tensors.whitening.empty());
+    if (!json.invalidKey().empty()) {
+        return json.invalidKey();
+    }
+    const auto backbone = std::make_shared<Backbone>();
+    std::optional<PatchInput> patches;
+    if (hasBackbone) {
+        const std::string source = metadataValue(metadata, "backbone_source");
+        json.require("backbone_source", source == truncateForDisplay(source, kMaxShownPathLength));
+        if (source.empty()) {
             // The file holds the positions as they were interpolated for this model's patches, not the pretrained ones.
-            backbone->grid = {model.input.channels / int(Backbone::kTaps.size()), model.input.height,
-                              model.input.width};
-            backbone->parameters = std::move(backboneParameters);
+            const auto [features, rows, columns] = input.window;
+            backbone->grid = {features / int(Backbone::kTaps.size()), rows, columns};
+            backbone->parameters = std::move(tensors.backbone);
         }
+        patches = PatchInput{.shape = {}, .backbone = backbone, .backboneSource = source};
+        if (!tensors.whitening.empty()) {
+            patches->features = data::PatchGaussian{{}, std::move(tensors.whitening)};
+        }
+    }
+    applyInputEntry(input, std::move(patches), model);
+    modelEntries(json, model);
+    readLayersEntry(json, metadata, "layers", model.network.layers);
+    model.origin.provenance = metadataValue(metadata, kProvenanceName);
+    model.preprocessing = metadataValue(metadata, "preprocessing");
+    if (hasBackbone) {
+        backboneEntries(json, model, *backbone);
     }
     return json.invalidKey();
 }

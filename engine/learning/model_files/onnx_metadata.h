@@ -19,11 +19,15 @@ using Metadata = std::map<std::string, std::string>;  ///< The values are plain 
 /// `backbone_source`. A study's model has `sites` and `site`.
 Metadata metadataOf(TrainedModel model);
 
-/// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.
-/// `whitening` must be set before the call, because it decides whether the heat scales are read.
-/// \param backboneParameters  Become those of the backbone, if the model has one.
+/// The tensors of a model file that belong to a PatchInput.
+struct PatchTensors {
+    std::vector<float> backbone;
+    std::vector<float> whitening;  ///< Empty unless the model has a Gaussian.
+};
+
+/// Restores the fields of \p model that metadataOf() stored. The network's `dims` and `parameters` are not changed.
 /// \return The name of the first missing or invalid entry, or an empty string on success.
-std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters = {});
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model, PatchTensors tensors = {});
 
 /// Returns a serialized `checksum` metadata entry to append to the ONNX file \p bytes. This works because fields
 /// appended to a Protocol Buffers message become part of it.

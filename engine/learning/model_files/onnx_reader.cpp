@@ -115,9 +115,9 @@ void appendFloats(std::string_view bytes, std::vector<float>& values)
     }
 }
 
-/// Appends the layers' parameter tensors to \p model, and those of the backbone to \p backbone. The other initializers
-/// are constants that follow from the metadata.
-void readGraphParameters(std::string_view graph, TrainedModel& model, std::vector<float>& backbone)
+/// Appends the layers' parameter tensors to \p network, and those of a PatchInput to \p patches. The other
+/// initializers are constants that follow from the metadata.
+void readGraphParameters(std::string_view graph, TrainedNetwork& network, PatchTensors& patches)
 {
     const std::string backboneLayer = std::string(kBackboneTensorPrefix) + "layer";
     for (ProtobufFieldReader fields(graph); fields.next();) {
@@ -125,13 +125,13 @@ void readGraphParameters(std::string_view graph, TrainedModel& model, std::vecto
             continue;
         }
         OnnxTensorView tensor = parseTensor(fields.bytes);
-        if (tensor.name.starts_with("layer") && model.dims.size() < nn::kMaxLayerTensors * nn::kMaxLayers) {
-            appendFloats(tensor.floats, model.parameters);
-            model.dims.push_back(std::move(tensor.dims));
+        if (tensor.name.starts_with("layer") && network.dims.size() < nn::kMaxLayerTensors * nn::kMaxLayers) {
+            appendFloats(tensor.floats, network.parameters);
+            network.dims.push_back(std::move(tensor.dims));
         } else if (tensor.name.starts_with(backboneLayer)) {
-            appendFloats(tensor.floats, backbone);
+            appendFloats(tensor.floats, patches.backbone);
         } else if (tensor.name == kWhiteningTensorName) {
-            appendFloats(tensor.floats, model.whitening);
+            appendFloats(tensor.floats, patches.whitening);
         }
     }
 }
@@ -153,18 +153,21 @@ void readMetadataEntry(std::string_view message, Metadata& metadata)
 /// Returns true if the layers, classes and parameters are consistent and within the size limits of a run.
 bool isConsistentModel(const TrainedModel& model)
 {
-    const auto shapes = nn::layerShapes(model.layers, model.input);
-    return shapes && hasConsistentInput(model) && hasParameters(model, nn::parameterShapes(*shapes)) &&
+    const auto shapes = nn::layerShapes(model.network.layers, model.network.input);
+    return shapes && model.hasConsistentInput() && model.network.hasParameters(nn::parameterShapes(*shapes)) &&
            std::size_t(shapes->back().out.channels) == model.classNames.size();
 }
 
 bool hasFiniteWeights(const TrainedModel& model)
 {
     const auto isFinite = [](float value) { return std::isfinite(value); };
-    if (model.backbone && !std::ranges::all_of(model.backbone->parameters, isFinite)) {
+    if (model.patches() != nullptr && !std::ranges::all_of(model.patches()->backbone->parameters, isFinite)) {
         return false;
     }
-    return std::ranges::all_of(model.parameters, isFinite) && std::ranges::all_of(model.whitening, isFinite);
+    if (model.gaussian() != nullptr && !std::ranges::all_of(model.gaussian()->whitening, isFinite)) {
+        return false;
+    }
+    return std::ranges::all_of(model.network.parameters, isFinite);
 }
 
 }  // namespace
@@ -204,15 +207,15 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
     }
     TrainedModel model;
     Metadata metadata;
-    std::vector<float> backboneParameters;
+    PatchTensors patchTensors;
     for (ProtobufFieldReader fields(bytes); fields.next();) {
         if (fields.number == kModelGraph) {
-            readGraphParameters(fields.bytes, model, backboneParameters);
+            readGraphParameters(fields.bytes, model.network, patchTensors);
         } else if (fields.number == kModelMetadata) {
             readMetadataEntry(fields.bytes, metadata);
         }
     }
-    std::string invalidEntry = applyMetadata(metadata, model, std::move(backboneParameters));
+    std::string invalidEntry = applyMetadata(metadata, model, std::move(patchTensors));
     if (invalidEntry.empty() && !isConsistentModel(model)) {
         invalidEntry = "parameters";
     }
@@ -231,18 +234,19 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
 
 Result<void> embedBackbone(TrainedModel& model, const std::string& source)
 {
-    if (model.backboneSource.empty()) {
+    if (!model.lacksBackbone()) {
         return {};
     }
-    const Result<BackbonePtr> loaded = loadBackbone(model.backboneSource);
+    PatchInput& input = *model.patches();
+    const Result<BackbonePtr> loaded = loadBackbone(input.backboneSource);
     if (!loaded) {
         return error(GOSSIP_TEXT("%1 holds only the head of a model and needs its backbone. %2"),
                      {source, loaded.error().message});
     }
-    const std::string path = std::exchange(model.backboneSource, {});
-    const std::string trainedChecksum = model.backbone->checksum;
-    model.backbone = *loaded;
-    if (model.backbone->checksum != trainedChecksum || !hasConsistentInput(model)) {
+    const std::string path = std::exchange(input.backboneSource, {});
+    const std::string trainedChecksum = input.backbone->checksum;
+    input.backbone = *loaded;
+    if (input.backbone->checksum != trainedChecksum || !model.hasConsistentInput()) {
         return error(GOSSIP_TEXT("%1 was trained with a different version of the backbone %2. Restore that version, or "
                                  "train the model again."),
                      {source, path});

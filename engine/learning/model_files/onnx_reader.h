@@ -19,7 +19,7 @@ Result<std::string> readModelBytes(const std::string& path);
 /// \param source  The file name to use in error messages.
 Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source);
 
-/// Loads the backbone of a model whose file held only the head, and clears TrainedModel::backboneSource. Does nothing
+/// Loads the backbone of a model whose file held only the head, and clears PatchInput::backboneSource. Does nothing
 /// for other models. Fails if the backbone is missing or is not the one that the head was trained on.
 Result<void> embedBackbone(TrainedModel& model, const std::string& source);
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/onnx_writer.h"
 
-#include "engine/core/text/string_utils.h"
 #include "engine/core/version.h"
 #include "engine/learning/model_files/onnx_graph.h"
 #include "engine/learning/model_files/onnx_metadata.h"
@@ -42,40 +41,6 @@ void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& 
             addAttribute(node, attribute.name, attribute.value);
         }
     }
-}
-
-/// Returns true if the model's whitening matrices, one per tapped block, fit its features and its head.
-bool hasConsistentWhitening(const TrainedModel& model)
-{
-    if (!model.backbone || model.layers.back().goodUnit == 0) {
-        return false;
-    }
-    const auto features = std::size_t(model.input.channels);
-    const std::size_t blocks = Backbone::kTaps.size();
-    return features % blocks == 0 && model.whitening.size() == features * features / blocks;
-}
-
-bool backboneFitsInput(const TrainedModel& model)
-{
-    if (model.isTable || !checkBackboneImages(model.sampleShape)) {
-        return false;
-    }
-    if (!model.backboneSource.empty()) {
-        return true;  // The backbone's weights are not loaded, so its shape is unknown.
-    }
-    return model.backbone->isConsistent() && model.backbone->featureShape(model.sampleShape) == model.input;
-}
-
-/// Returns how many values at the end of TrainedModel::mean and TrainedModel::deviation depend on the site.
-std::size_t siteScalingSize(const TrainedModel& model)
-{
-    if (model.repeatsRows()) {
-        return model.sampleShape.size();
-    }
-    if (!model.whitening.empty()) {
-        return model.mean.size();
-    }
-    return 0;
 }
 
 }  // namespace
@@ -153,7 +118,7 @@ void GraphBuilder::addInitializer(const std::string& name, const Dims& values)
 
 void GraphBuilder::addInputsAndOutputs()
 {
-    const ImageShape& shape = m_model.sampleShape;
+    const ImageShape shape = m_model.sampleShape();
     const Dims inputDims = m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width};
     declareFloatTensor(*m_graph.add_input(), m_current.c_str(), inputDims);
     // The heat map is a second output only on request, because OpenCV returns only one output by default, and not
@@ -163,8 +128,8 @@ void GraphBuilder::addInputsAndOutputs()
 
 void GraphBuilder::addCenterCrop()
 {
-    const ImageShape& full = m_model.sampleShape;
-    const ImageShape& cropped = m_model.input;
+    const ImageShape full = m_model.sampleShape();
+    const ImageShape& cropped = m_model.network.input;
     if (full == cropped) {
         return;
     }
@@ -180,7 +145,7 @@ void GraphBuilder::addBackbonePlaceholder()
 {
     addNode("ThisFileLacksItsBackbone_ExportTheModelWithGossipLab").set_domain(kOwnDomain);
     declareFloatTensor(*m_graph.add_value_info(), m_current.c_str(),
-                       {m_model.input.channels, m_model.input.height, m_model.input.width});
+                       {m_model.network.input.channels, m_model.network.input.height, m_model.network.input.width});
 }
 
 void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const float> deviation)
@@ -188,9 +153,9 @@ void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const
     const auto channels = std::int64_t(mean.size());
     const Dims perChannel = m_flat ? Dims{1, channels} : Dims{1, channels, 1, 1};
     const auto apply = [&](const char* type, const std::string& key, std::span<const float> values) {
-        const std::string name = m_model.isTable ? key : m_prefix + "pixel_" + key;
+        const std::string name = m_model.table() != nullptr ? key : m_prefix + "pixel_" + key;
         // In ONNX, an initializer with the name of an input is its default. Without one, the input is required.
-        if (m_model.takesScaling()) {
+        if (takesScaling(m_model)) {
             declareFloatTensor(*m_graph.add_input(), name.c_str(), {channels});
         }
         if (!m_model.hasProducts()) {
@@ -357,18 +322,19 @@ void GraphBuilder::addResidualBlock(const LayerSpec& block, const ImageShape& in
 
 Result<void> GraphBuilder::build()
 {
-    const auto channels = std::size_t(m_model.input.channels);
-    if (m_model.mean.size() != channels || m_model.deviation.size() != channels) {
+    const auto channels = std::size_t(m_model.network.input.channels);
+    const data::Standardization scaling = m_model.networkScaling();
+    if (scaling.mean.size() != channels || scaling.deviation.size() != channels) {
         return onnxExportError("its scaling does not fit " + std::to_string(channels) + " channels");
     }
-    if (!hasConsistentInput(m_model)) {
+    if (!m_model.hasConsistentInput()) {
         return onnxExportError("its first layer takes more than the images hold");
     }
-    const auto shapes = nn::layerShapes(m_model.layers, m_model.input);
+    const auto shapes = nn::layerShapes(m_model.network.layers, m_model.network.input);
     if (!shapes) {
         return onnxExportError(shapes.error().str());
     }
-    if (!hasParameters(m_model, nn::parameterShapes(*shapes))) {
+    if (!m_model.network.hasParameters(nn::parameterShapes(*shapes))) {
         return onnxExportError("its parameters do not fit its layers");
     }
     if (shapes->empty() || shapes->back().out.size() != m_model.classNames.size()) {
@@ -377,16 +343,16 @@ Result<void> GraphBuilder::build()
     addInputsAndOutputs();
     if (m_model.repeatsRows()) {
         addConcat({m_current, m_current});
-    } else if (!m_model.backbone) {
+    } else if (m_model.patches() == nullptr) {
         addCenterCrop();
-    } else if (m_model.backboneSource.empty()) {
+    } else if (!m_model.lacksBackbone()) {
         addBackbone();
     } else {
         addBackbonePlaceholder();
     }
-    addNormalization(m_model.mean, m_model.deviation);
+    addNormalization(scaling.mean, scaling.deviation);
     for (std::size_t i = 0; i < shapes->size(); ++i) {
-        addLayer(nn::withDefaults(m_model.layers[i]), (*shapes)[i]);
+        addLayer(nn::withDefaults(m_model.network.layers[i]), (*shapes)[i]);
     }
     renameLatestOutput(kLogitsTensorName);
     onnx::NodeProto& softmax = addNode("Softmax");
@@ -395,94 +361,30 @@ Result<void> GraphBuilder::build()
     return {};
 }
 
-bool TrainedModel::hasProducts() const
+bool takesScaling(const TrainedModel& model)
 {
-    return std::ranges::any_of(sites, [](const SiteCalibration& each) { return !each.scaling.byProduct.empty(); });
+    return model.repeatsRows() && (model.sites().size() > 1 || model.hasProducts());
 }
 
-bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected)
-{
-    return std::ranges::equal(model.dims, expected, {}, {}, &nn::ParameterShape::dims) &&
-           model.parameters.size() == nn::totalCount(expected);
-}
-
-bool hasConsistentInput(const TrainedModel& model)
-{
-    const ImageShape& full = model.sampleShape;
-    const ImageShape& input = model.input;
-    if (full.height < 1 || full.width < 1 || std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
-        return false;
-    }
-    const bool hasBackbone = model.backbone != nullptr;
-    const bool hasPatchHead =
-        std::ranges::any_of(model.layers, [](const LayerSpec& layer) { return layer.kind == LayerKind::patchHead; });
-    if (hasBackbone != hasPatchHead) {
-        return false;
-    }
-    if (!model.whitening.empty() && !hasConsistentWhitening(model)) {
-        return false;
-    }
-    if (hasBackbone) {
-        return backboneFitsInput(model);
-    }
-    if (model.repeatsRows()) {
-        return input == ImageShape{2 * full.channels, 1, 1};
-    }
-    return full.channels == input.channels && full.height >= input.height && full.width >= input.width;
-}
-
-data::Standardization sampleStatistics(const TrainedModel& model)
-{
-    // Of a row that is read twice, the statistics of the second copy are returned.
-    const int skipped = model.repeatsRows() ? model.sampleShape.channels : 0;
-    const std::vector<float>& mean = model.backbone ? model.pixelStatistics.mean : model.mean;
-    const std::vector<float>& deviation = model.backbone ? model.pixelStatistics.deviation : model.deviation;
-    return {{mean.begin() + skipped, mean.end()}, {deviation.begin() + skipped, deviation.end()}, model.leastContrast};
-}
-
-Result<void> selectSite(TrainedModel& model, const std::string& site)
-{
-    const std::size_t scalingSize = siteScalingSize(model);
-    std::vector<std::string> names;
-    for (const SiteCalibration& each : model.sites) {
-        const bool scalingFits =
-            each.scaling.mean.size() == scalingSize && each.scaling.deviation.size() == scalingSize;
-        if (each.name == site && scalingFits) {
-            // The site's values replace the last ones: those of a row's second copy, or all those of a Gaussian.
-            std::ranges::copy_backward(each.scaling.mean, model.mean.end());
-            std::ranges::copy_backward(each.scaling.deviation, model.deviation.end());
-            model.heatScale = each.heatScale;
-            model.inspection.threshold = each.threshold;
-            model.site = site;
-            return {};
-        }
-        names.push_back(each.name);
-    }
-    if (names.size() < 2) {
-        return error(GOSSIP_TEXT("This model has no settings for other sites."));
-    }
-    return error(GOSSIP_TEXT("Each site has its own settings for this model. Choose one of %1 with --site."),
-                 {formatNameList(names)});
-}
-
-Result<std::string> toOnnx(const TrainedModel& model)
+Result<std::string> toOnnx(const TrainedModel& model, const OnnxOptions& options)
 {
     onnx::ModelProto proto;
     proto.set_ir_version(kIrVersion);
     proto.set_producer_name("gossiplab");
     proto.set_producer_version(programVersion());
-    proto.set_doc_string(model.isTable ? "Rows of a table as floats, N x columns; the graph normalizes them."
-                                       : "Resized images as 0-255 floats, N x C x H x W; the graph normalizes them.");
+    proto.set_doc_string(model.table() != nullptr
+                             ? "Rows of a table as floats, N x columns; the graph normalizes them."
+                             : "Resized images as 0-255 floats, N x C x H x W; the graph normalizes them.");
     onnx::OperatorSetIdProto& opset = *proto.add_opset_import();
     opset.set_domain("");
     opset.set_version(kOpset);
-    if (!model.backboneSource.empty()) {
+    if (model.lacksBackbone()) {
         onnx::OperatorSetIdProto& own = *proto.add_opset_import();
         own.set_domain(kOwnDomain);
         own.set_version(1);
     }
     proto.mutable_graph()->set_name("gossiplab");
-    GraphBuilder builder(*proto.mutable_graph(), model);
+    GraphBuilder builder(*proto.mutable_graph(), model, options);
     GOSSIP_TRY(builder.build());
     for (const auto& [key, value] : metadataOf(model)) {
         onnx::StringStringEntryProto& entry = *proto.add_metadata_props();

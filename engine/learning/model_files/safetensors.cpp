@@ -20,10 +20,10 @@ constexpr std::size_t kAlignment = 8;  // In bytes. Readers that map the file ex
 
 Result<std::string> toSafetensors(const TrainedModel& model)
 {
-    if (!model.whitening.empty()) {
+    if (model.gaussian() != nullptr) {
         return error(GOSSIP_TEXT("The weights alone are only a part of this model. Export it as ONNX."));
     }
-    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.layers, model.input));
+    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.network.layers, model.network.input));
     nlohmann::ordered_json header;
     header["__metadata__"] = metadataOf(model);
     // By the convention of the Hugging Face libraries, "pt" marks tensors in PyTorch's layout.
@@ -42,7 +42,8 @@ Result<std::string> toSafetensors(const TrainedModel& model)
         bytes += char(std::uint64_t(text.size()) >> (8 * i));
     }
     bytes += text;
-    bytes.append(reinterpret_cast<const char*>(model.parameters.data()), model.parameters.size() * sizeof(float));
+    bytes.append(reinterpret_cast<const char*>(model.network.parameters.data()),
+                 model.network.parameters.size() * sizeof(float));
     return bytes;
 }
 

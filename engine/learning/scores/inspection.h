@@ -20,7 +20,6 @@ struct InspectionRule {
     /// A piece is rejected if its defectScore() is at least this value. Only a study sets one. Without it, a piece is
     /// rejected unless the good class is the most probable.
     std::optional<double> threshold = {};
-    bool isSetByHand = false;  ///< True if the user has replaced the threshold that a study chose.
 };
 
 /// Returns the index of the defect-free class: the class called \p named, in any spelling (see findClassName()), or, if

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/lab_runs.h"
 
-#include "datasets/catalog/catalog.h"
 #include "engine/core/platform/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
@@ -298,12 +297,13 @@ Result<void> LabRunService::loadDataset(const std::string& ownName)
     if (scenario.workload != Workload::training) {
         return {};
     }
-    GOSSIP_TRY(checkMemory(estimateLoadBytes(scenario)));
+    const DatasetInfo info = m_options.datasets.describe(scenario.dataset);
+    GOSSIP_TRY(checkMemory(estimateLoadBytes(scenario, info)));
     const auto isStillWanted = [this](double) { return !m_stop.stop_requested() && m_network.commandLog() == m_log; };
-    const Result<DatasetPtr> loaded = datasets::loadForTraining(scenario, isStillWanted);
+    const Result<DatasetPtr> loaded = m_options.datasets.load(scenario, isStillWanted);
     if (!loaded) {
         return error(GOSSIP_TEXT("%1 cannot load the dataset %2. Install it there, or choose another example."),
-                     {ownName, translatable(datasets::labelOf(scenario.dataset))});
+                     {ownName, translatable(info.label)});
     }
     m_dataset = *loaded;
     return {};

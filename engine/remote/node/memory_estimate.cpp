@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/memory_estimate.h"
 
-#include "datasets/catalog/catalog.h"
 #include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -96,12 +95,11 @@ double datasetBytes(const DatasetPtr& dataset)
     return bytes;
 }
 
-double estimateLoadBytes(const Scenario& scenario)
+double estimateLoadBytes(const Scenario& scenario, const DatasetInfo& info)
 {
     constexpr double kWeightCopies = 5.0;      // The file, its tensors, the folded weights as they grow, and a spare.
     constexpr double kFeatureBytes = 1000.0;   // For each image. The features themselves are mapped from disk.
     constexpr double kActivationBytes = 32e6;  // For the largest image that a core can work on.
-    const datasets::DatasetInfo info = datasets::infoOf(scenario.dataset);
     const double images = info.trainCount * (1.0 + scenario.dataset.split.validationShare) + info.testCount;
     const double imageBytes = images * double(info.shape.size());
     const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/data/dataset_info.h"
 #include "engine/run/run_setup.h"
 
 #include <string>
@@ -12,7 +13,7 @@ namespace gossip::remote {
 double datasetBytes(const DatasetPtr& dataset);
 
 /// Returns the peak memory for loading the built-in data of \p scenario and computing their features.
-double estimateLoadBytes(const Scenario& scenario);
+double estimateLoadBytes(const Scenario& scenario, const DatasetInfo& info);
 
 /// Prepares the part of \p scenario that the node \p nodeName has, without allocating any model. Compiling the network
 /// only lays it out.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/data/dataset_info.h"
 #include "engine/remote/session/cluster_node_status.h"
 #include "engine/remote/session/distribution.h"
 #include "engine/remote/study/study_offer.h"
@@ -22,6 +23,7 @@ std::string defaultNodeFolder();
 
 /// Settings for Node::lead() and Node::join().
 struct NodeOptions {
+    DatasetSource datasets;
     std::string folder = defaultNodeFolder();
     std::string name = {};  ///< For a PC that joins or begins to lead. If empty, it keeps its name or takes the host's.
     /// 0 picks a free port. Without one it is kClusterPort; a member takes any other if that is in use.

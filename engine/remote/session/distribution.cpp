@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/distribution.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/common/collective.h"
@@ -75,9 +76,9 @@ void removeLocalPaths(Scenario& scenario)
         scenario.name = "own-data";
     }
     scenario.dataset.path.clear();
-    scenario.dataset.import.list.clear();
-    scenario.dataset.import.exclude.clear();
-    scenario.dataset.import.corrections.clear();
+    scenario.dataset.import->list.clear();
+    scenario.dataset.import->exclude.clear();
+    scenario.dataset.import->corrections.clear();
 }
 
 /// Removes what only a simulation needs, and returns the keys that had an effect.

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/study/agreement.h"
 
-#include "datasets/import/proposal.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/scenario/parser.h"
+#include "engine/study/recipe.h"
 #include "engine/study/study_training.h"
 
 #include <nlohmann/json.hpp>
@@ -305,7 +306,7 @@ SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe re
 {
     SiteOutline outline{.classes = data.classNames,
                         .samples = std::vector<std::uint32_t>(data.classNames.size()),
-                        .goodClass = findGoodClass(data.classNames, own.dataset.import.goodClass),
+                        .goodClass = findGoodClass(data.classNames, own.dataset.import->goodClass),
                         .hasGivenTest = data.hasGivenTest,
                         .shape = recipe == StudyRecipe::fromScratch ? data.shape : ImageShape(),
                         .columns = columnsOf(data)};
@@ -321,7 +322,7 @@ DatasetPtr withConstantColumns(const DatasetPtr& data, Scenario& own, const std:
                                const std::function<Result<DatasetPtr>(const Scenario&)>& load)
 {
     Scenario wider = own;
-    ImportSpec& import = wider.dataset.import;
+    ImportSpec& import = *wider.dataset.import;
     // This lists the site's own columns first, so the inputs of the added ones come after those of `data`.
     agreeOnColumns(import, {outlineSite(*data, own, StudyRecipe::linearTable)});
     const std::size_t ownColumns = import.columns.size();
@@ -355,7 +356,7 @@ Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, cons
     scenario.dataset = own.dataset;
     scenario.dataset.partition = {};
     scenario.dataset.classes = classesOfAll(sites, self);
-    scenario.dataset.import.goodClass = sites[self].goodClass ? scenario.dataset.classes.front() : kNone;
+    scenario.dataset.import->goodClass = sites[self].goodClass ? scenario.dataset.classes.front() : kNone;
     scenario.workers.count = int(sites.size());
     std::string title;
     std::size_t samples = 0;
@@ -372,16 +373,16 @@ Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, cons
     }
     scenario.title = {{"en", truncateForDisplay(title, kMaxTitleLength)}};  // The name is of this PC's data only.
 
-    agreeOnColumns(scenario.dataset.import, sites);
+    agreeOnColumns(*scenario.dataset.import, sites);
     ImageShape shape;
     if (offer.recipe == StudyRecipe::fromScratch) {
-        shape = agreeOnImages(scenario.dataset.import, sites);
+        shape = agreeOnImages(*scenario.dataset.import, sites);
     }
     // Each training leaves out one of the folds.
     const std::size_t trainingSamples = samples * (kStudyFolds - 1) / kStudyFolds;
-    datasets::applyRecipe(scenario, offer.isOfTables(), shape, trainingSamples);
+    applyRecipe(scenario, offer.isOfTables(), shape, trainingSamples);
     if (offer.needsBackbone()) {
-        datasets::applyBackboneRecipe(scenario, sites[self].goodClass ? std::optional(defects) : std::nullopt);
+        applyBackboneRecipe(scenario, sites[self].goodClass ? std::optional(defects) : std::nullopt);
     } else if (offer.recipe == StudyRecipe::neuralTable) {
         scenario.model.id = "mlp";
     }
@@ -431,7 +432,7 @@ std::optional<DatasetProfile> poolProfiles(const Dataset& trainingSet, const std
         }
         pooled.samples += site.samples;
     }
-    // A study reads a table's row twice (see TrainedModel::repeatsRows()), and only the first copy gets the pooled
+    // A study reads a table's row twice (see TableInput::nominal), and only the first copy gets the pooled
     // scaling. The second keeps mean 0 and deviation 1 here, and so do the features that a Gaussian has scored.
     pooled.scaling.mean.assign(std::size_t(trainingSet.modelInputs().shape.channels), 0.0F);
     pooled.scaling.deviation.assign(pooled.scaling.mean.size(), 1.0F);

@@ -51,29 +51,29 @@ std::optional<TrainedModel> withLocalModel(TrainedModel own, const LocalModel& s
     if (!hasValidClassCount || good.has_value() != study.data.goodClass.has_value()) {
         return std::nullopt;
     }
-    // A model with `whitening` has a Gaussian (data::PatchGaussian), to which its mean and deviation belong. That is
-    // never sent, so the other site's parameters are combined with this site's Gaussian.
-    const bool hasScaling = own.whitening.empty();
-    if (hasScaling) {
-        if (shared.scaling.mean.size() != own.mean.size() || shared.scaling.deviation.size() != own.mean.size()) {
+    // The scaling of a model with a Gaussian belongs to that Gaussian, which is never sent. Instead,
+    // the other site's parameters are combined with this site's Gaussian.
+    if (own.gaussian() == nullptr) {
+        const auto inputs = std::size_t(own.network.input.channels);
+        if (shared.scaling.mean.size() != inputs || shared.scaling.deviation.size() != inputs) {
             return std::nullopt;
         }
-        own.mean = shared.scaling.mean;
-        own.deviation = shared.scaling.deviation;
+        own.setNetworkScaling(shared.scaling);
     }
-    const auto layers = resolveModel(study.scenario.model, own.input, int(own.classNames.size()), good);
+    const auto layers = resolveModel(study.scenario.model, own.network.input, int(own.classNames.size()), good);
     if (!layers) {
         return std::nullopt;
     }
-    const auto shapes = nn::layerShapes(*layers, own.input);
+    const auto shapes = nn::layerShapes(*layers, own.network.input);
     if (!shapes) {
         return std::nullopt;
     }
-    own.layers = *layers;
-    own.dims.clear();
-    std::ranges::transform(nn::parameterShapes(*shapes), std::back_inserter(own.dims), &nn::ParameterShape::dims);
-    own.parameters = shared.parameters;
-    if (!hasParameters(own, nn::parameterShapes(*shapes))) {
+    own.network.layers = *layers;
+    own.network.dims.clear();
+    std::ranges::transform(nn::parameterShapes(*shapes), std::back_inserter(own.network.dims),
+                           &nn::ParameterShape::dims);
+    own.network.parameters = shared.parameters;
+    if (!own.network.hasParameters(nn::parameterShapes(*shapes))) {
         return std::nullopt;
     }
     return own;
@@ -365,7 +365,7 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
     RunUpdate end;
     started->run->drain(end);
     m_trainedS = transport::steadyS();
-    const GossipShare own{model.parameters, end.status.bytesSent, std::uint64_t(idleBytes)};
+    const GossipShare own{model.network.parameters, end.status.bytesSent, std::uint64_t(idleBytes)};
     // The run lives until all have got here, because a site that is behind still needs its reports.
     const double bytesBefore = m_measuredBytes;
     GOSSIP_TRY_ASSIGN(const std::vector<GossipShare> all, gather("model after gossip", own));
@@ -373,7 +373,7 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
     if (!mean) {
         return study::changedDataError();
     }
-    model.parameters = *mean;
+    model.network.parameters = *mean;
     GOSSIP_TRY(
         study::writeFoldModel(model, study.scenario, study::modelPath(m_options.folder, {StudyArm::gossip, fold}, 0)));
     m_network.forgetDropouts();
@@ -451,9 +451,9 @@ Result<void> NodeSite::exchangeLocalModels(const Study& study, int fold, const T
             shared.classes.push_back(
                 std::uint16_t(std::ranges::find(study.data.classes, name) - study.data.classes.begin()));
         }
-        shared.parameters = own.parameters;
-        if (own.whitening.empty()) {
-            shared.scaling = {own.mean, own.deviation};
+        shared.parameters = own.network.parameters;
+        if (own.gaussian() == nullptr) {
+            shared.scaling = own.networkScaling();
         }
     }
     GOSSIP_TRY_ASSIGN(const std::vector<LocalModel> all, gather("lone model", shared));

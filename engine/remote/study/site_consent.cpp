@@ -7,7 +7,6 @@
 #include "engine/remote/node/lab_runs.h"
 #include "engine/remote/study/node_site.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/model_decision.h"
 
 #include <filesystem>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/study/study_report.h"
 
-#include "datasets/catalog/catalog.h"
 #include "engine/core/text/key_hint.h"
 #include "engine/core/text/utf8.h"
 #include "engine/report/report_format.h"
@@ -89,11 +88,11 @@ StudyPage abridgedPage(const Study& study)
 }
 
 /// Returns the name of the data. It omits the path, because the user's folder structure is private.
-TextArgument studyDataName(const Study& study)
+TextArgument studyDataName(const Study& study, const DatasetInfo& dataset)
 {
     const DatasetSpec& data = study.scenario.dataset;
     if (data.path.empty()) {
-        return translatable(datasets::labelOf(data));
+        return translatable(dataset.label);
     }
     const std::filesystem::path path(data.path);
     const std::filesystem::path withoutFinalSlash = path.has_filename() ? path : path.parent_path();
@@ -175,13 +174,14 @@ LocalizedText studyQuestion()
     return {GOSSIP_TEXT("How well can a model inspect these parts?"), {}};
 }
 
-Document buildStudyReport(const Study& study, StudyImages images, const StudyReportOptions& options)
+Document buildStudyReport(const Study& study, const DatasetInfo& dataset, StudyImages images,
+                          const StudyReportOptions& options)
 {
     Document document;
     if (!options.title.empty()) {
         document.title = {{"en", truncateForDisplay(options.title, kMaxStudyTitleLength)}};
     }
-    document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study)}};
+    document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study, dataset)}};
     document.conditions = bylineOf(options);
     document.date = formatLocalDate(std::chrono::system_clock::now());
     document.scenario = study.scenario;

@@ -8,7 +8,8 @@ namespace gossip::report {
 
 /// Builds the report for management: the study's page, an explanation of gossip, and the evidence. Whatever the data,
 /// it fits on five pages. It reads no files.
-Document buildStudyReport(const Study& study, StudyImages images, const StudyReportOptions& options);
+Document buildStudyReport(const Study& study, const DatasetInfo& dataset, StudyImages images,
+                          const StudyReportOptions& options);
 
 /// Reads a study. If \p prices state more than a currency, they first replace those in the folder, so that the folder
 /// accounts for every number of a report. If the folder cannot be written, they apply all the same, without an error.

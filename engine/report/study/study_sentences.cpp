@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/study/study_sentences.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/key_hint.h"
 #include "engine/core/text/string_utils.h"
@@ -305,7 +306,7 @@ std::optional<LocalizedText> weakKindAdvice(const Study& study)
 LocalizedText limitAdvice(const Study& study)
 {
     if (const std::optional<Scenario> detailed = inMoreDetail(study)) {
-        const ImportSpec& import = detailed->dataset.import;
+        const ImportSpec& import = *detailed->dataset.import;
         const std::string size = "[" + std::to_string(import.height) + "," + std::to_string(import.width) + "]";
         return {GOSSIP_TEXT("Repeat the study in more detail%1. If defects occur in one area only, crop the images to "
                             "it, with “Crop…” in step 1%2."),
@@ -532,7 +533,7 @@ LocalizedText scopeEvidence(const Study& study)
 {
     Sentences sentences;
     sentences.add(GOSSIP_TEXT("The results hold only for products, equipment and defects like those in these data."));
-    if (!study.scenario.dataset.import.crop.isWhole()) {
+    if (!study.scenario.dataset.import->crop.isWhole()) {
         sentences.add(GOSSIP_TEXT("The images are cropped, and the model sees no defect outside that area."));
     }
     return sentences.text();

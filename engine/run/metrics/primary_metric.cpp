@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/metrics/primary_metric.h"
 
+#include "engine/core/spec/import_spec.h"
+
 #include <algorithm>
 #include <cstddef>
 #include <numeric>
@@ -86,7 +88,7 @@ InspectionErrors inspectionErrorsOf(const Scenario& scenario, const Summary& sum
     }
     std::vector<std::string> names(summary.classes.size());
     std::ranges::transform(summary.classes, names.begin(), &ClassScore::name);
-    const std::optional<int> good = findGoodClass(names, scenario.dataset.import.goodClass);
+    const std::optional<int> good = findGoodClass(names, scenario.dataset.import->goodClass);
     return countInspectionErrors(classCountsOf(summary.evaluation->confusion, good), good);
 }
 

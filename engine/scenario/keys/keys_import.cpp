@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A part of the key table: the keys that say how the user's data are imported and split.
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/keys/compound_values.h"
 #include "engine/scenario/keys/rows.h"
 
@@ -26,13 +27,13 @@ ValueFormat<std::vector<std::string>> importNamesFormat()
 
 Json writeImportSize(const Scenario& s)
 {
-    const ImportSpec& importSpec = s.dataset.import;
+    const ImportSpec& importSpec = *s.dataset.import;
     return importSpec.height == 0 ? omitted() : Json{importSpec.height, importSpec.width};
 }
 
 Result<void> readImportSize(const Json& json, const std::string& path, Scenario& s)
 {
-    ImportSpec& importSpec = s.dataset.import;
+    ImportSpec& importSpec = *s.dataset.import;
     if (json == "auto") {
         importSpec.height = 0;
         importSpec.width = 0;
@@ -139,7 +140,7 @@ ValueLabels answerLabels()
 void addImageKeys(const Rows& rows)
 {
     rows.custom("dataset.import.size", readImportSize, writeImportSize);
-    rows.choice("dataset.import.color", GOSSIP_MEMBER(dataset.import.color))
+    rows.choice("dataset.import.color", GOSSIP_MEMBER(dataset.import->color))
         .texts(
             GOSSIP_TEXT("Color mode"),
             GOSSIP_TEXT(
@@ -147,94 +148,94 @@ void addImageKeys(const Rows& rows)
         .labels(
             {{"auto", GOSSIP_TEXT("auto-detect")}, {"gray", GOSSIP_TEXT("grayscale")}, {"rgb", GOSSIP_TEXT("color")}});
     const auto writeCrop = [](const ImageArea& crop) { return Json{crop.left, crop.top, crop.right, crop.bottom}; };
-    rows.value("dataset.import.crop", GOSSIP_MEMBER(dataset.import.crop),
+    rows.value("dataset.import.crop", GOSSIP_MEMBER(dataset.import->crop),
                ValueFormat<ImageArea>{readCrop, writeCrop}.omittedAt({}));
-    rows.choice("dataset.import.fit", GOSSIP_MEMBER(dataset.import.fit))
+    rows.choice("dataset.import.fit", GOSSIP_MEMBER(dataset.import->fit))
         .texts(GOSSIP_TEXT("Resize mode"),
                GOSSIP_TEXT("How images with a different aspect ratio are resized: padded, stretched or cropped."))
         .labels({{"pad", GOSSIP_TEXT("pad")}, {"stretch", GOSSIP_TEXT("stretch")}, {"cut", GOSSIP_TEXT("crop")}});
-    rows.choice("dataset.import.range", GOSSIP_MEMBER(dataset.import.range))
+    rows.choice("dataset.import.range", GOSSIP_MEMBER(dataset.import->range))
         .texts(GOSSIP_TEXT("Intensity range"),
                GOSSIP_TEXT("For images with more than 8 bits. Auto-detect uses the range found in the dataset, "
                            "ignoring outliers such as hot pixels. The full range is 0 to 65535."))
         .labels({{"auto", GOSSIP_TEXT("auto-detect")}, {"full", GOSSIP_TEXT("full range")}});
-    rows.value("dataset.import.pixel_range", GOSSIP_MEMBER(dataset.import.pixelRange),
+    rows.value("dataset.import.pixel_range", GOSSIP_MEMBER(dataset.import->pixelRange),
                ValueFormat<std::vector<double>>{readPixelRange}.omittedIfEmpty());
 }
 
 void addRoleKeys(const Rows& rows)
 {
     constexpr std::size_t kMaxFolderLevels = 65;
-    rows.names("dataset.import.levels", GOSSIP_MEMBER(dataset.import.levels),
+    rows.names("dataset.import.levels", GOSSIP_MEMBER(dataset.import->levels),
                listOf(enumOf<FolderRole>(), kMaxFolderLevels).checkedBy(requireSingleRoles).omittedIfEmpty());
-    rows.value("dataset.import.list", GOSSIP_MEMBER(dataset.import.list),
+    rows.value("dataset.import.list", GOSSIP_MEMBER(dataset.import->list),
                textOf(0, kMaxImportNameLength).omittedIfEmpty());
-    rows.text("dataset.import.class_pattern", GOSSIP_MEMBER(dataset.import.classPattern), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.class_pattern", GOSSIP_MEMBER(dataset.import->classPattern), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Class pattern in file names"),
                GOSSIP_TEXT(
                    "A regular expression whose one capture group finds the class in a file name, such as ^([^_]+)_."));
-    rows.text("dataset.import.part_pattern", GOSSIP_MEMBER(dataset.import.partPattern), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.part_pattern", GOSSIP_MEMBER(dataset.import->partPattern), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Part pattern in file names"),
                GOSSIP_TEXT(
                    "A regular expression whose one capture group finds the part in a file name, such as ^([^_]+)_."));
-    rows.text("dataset.import.view_pattern", GOSSIP_MEMBER(dataset.import.viewPattern), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.view_pattern", GOSSIP_MEMBER(dataset.import->viewPattern), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("View pattern in file names"),
                GOSSIP_TEXT("A regular expression whose one capture group finds the view in the path of an image, such "
                            "as (cam[0-9]), or (none). A part has the score of its worst view."));
-    rows.text("dataset.import.file_column", GOSSIP_MEMBER(dataset.import.fileColumn), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.file_column", GOSSIP_MEMBER(dataset.import->fileColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("File column"),
                GOSSIP_TEXT("The column of an image list that holds the file names. Leave it empty to detect it."));
-    rows.text("dataset.import.label_column", GOSSIP_MEMBER(dataset.import.labelColumn), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.label_column", GOSSIP_MEMBER(dataset.import->labelColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Class column"),
                GOSSIP_TEXT("The column that holds the class to predict. If it is empty, one is proposed."));
-    rows.text("dataset.import.site_column", GOSSIP_MEMBER(dataset.import.siteColumn), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.site_column", GOSSIP_MEMBER(dataset.import->siteColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Site column"),
                GOSSIP_TEXT("The column that names the site, or (none). If it is empty, one may be proposed."));
-    rows.text("dataset.import.part_column", GOSSIP_MEMBER(dataset.import.partColumn), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.part_column", GOSSIP_MEMBER(dataset.import->partColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Part column"),
                GOSSIP_TEXT(
                    "The column that names the part or lot, or (none). The samples of one part stay in one split."));
-    rows.text("dataset.import.product_column", GOSSIP_MEMBER(dataset.import.productColumn), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.product_column", GOSSIP_MEMBER(dataset.import->productColumn), 0, kMaxColumnNameLength)
         .texts(
             GOSSIP_TEXT("Product column"),
             GOSSIP_TEXT(
                 "The column that names the product, or (none). In a study, each product has its own nominal values."));
-    rows.text("dataset.import.split_column", GOSSIP_MEMBER(dataset.import.splitColumn), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.split_column", GOSSIP_MEMBER(dataset.import->splitColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Split column"),
                GOSSIP_TEXT("The column that marks each row as train, validation or test, or (none)."));
     // A built-in dataset can have a good class too, so this key does without the hasUserData() of the other rows.
     rows.unconditional()
-        .text("dataset.import.good_class", GOSSIP_MEMBER(dataset.import.goodClass), 0, kMaxColumnNameLength)
+        .text("dataset.import.good_class", GOSSIP_MEMBER(dataset.import->goodClass), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Good class"),
                GOSSIP_TEXT("The class of good parts, or (none). It is used to count missed defects and false alarms. "
                            "If it is empty, a name such as OK is proposed."))
         .onlyIf(trainsModel());
-    rows.choice("dataset.import.skip_masks", GOSSIP_MEMBER(dataset.import.skipMasks))
+    rows.choice("dataset.import.skip_masks", GOSSIP_MEMBER(dataset.import->skipMasks))
         .texts(GOSSIP_TEXT("Skip masks"), GOSSIP_TEXT("Whether the files that are named like masks are left out."))
         .labels(answerLabels());
-    rows.choice("dataset.import.files_are_sites", GOSSIP_MEMBER(dataset.import.filesAreSites))
+    rows.choice("dataset.import.files_are_sites", GOSSIP_MEMBER(dataset.import->filesAreSites))
         .texts(GOSSIP_TEXT("One file per site"),
                GOSSIP_TEXT("Whether each of several tables holds the rows of one site."))
         .labels(answerLabels());
-    rows.value("dataset.import.classes", GOSSIP_MEMBER(dataset.import.classes), mergedClassesFormat());
-    rows.names("dataset.import.exclude", GOSSIP_MEMBER(dataset.import.exclude), importNamesFormat());
-    rows.value("dataset.import.corrections", GOSSIP_MEMBER(dataset.import.corrections),
+    rows.value("dataset.import.classes", GOSSIP_MEMBER(dataset.import->classes), mergedClassesFormat());
+    rows.names("dataset.import.exclude", GOSSIP_MEMBER(dataset.import->exclude), importNamesFormat());
+    rows.value("dataset.import.corrections", GOSSIP_MEMBER(dataset.import->corrections),
                textOf(0, 4096).omittedIfEmpty());
 }
 
 void addFeatureKeys(const Rows& rows)
 {
-    rows.names("dataset.import.leave_out", GOSSIP_MEMBER(dataset.import.leaveOut), importNamesFormat());
-    rows.names("dataset.import.confirmed", GOSSIP_MEMBER(dataset.import.confirmed),
+    rows.names("dataset.import.leave_out", GOSSIP_MEMBER(dataset.import->leaveOut), importNamesFormat());
+    rows.names("dataset.import.confirmed", GOSSIP_MEMBER(dataset.import->confirmed),
                importNamesFormat().omittedIfEmpty());
-    rows.names("dataset.import.columns", GOSSIP_MEMBER(dataset.import.columns), importNamesFormat().omittedIfEmpty());
+    rows.names("dataset.import.columns", GOSSIP_MEMBER(dataset.import->columns), importNamesFormat().omittedIfEmpty());
     const auto categories = mapOf<decltype(ImportSpec::categories)>(importNamesFormat().checkedBy(requireFewCategories),
                                                                     kMaxImportNameLength);
-    rows.value("dataset.import.categories", GOSSIP_MEMBER(dataset.import.categories), categories.omittedIfEmpty());
+    rows.value("dataset.import.categories", GOSSIP_MEMBER(dataset.import->categories), categories.omittedIfEmpty());
     constexpr auto kMaxFill = double(std::numeric_limits<float>::max());
     const auto fill = mapOf<decltype(ImportSpec::fill)>(numberIn<double>(-kMaxFill, kMaxFill), kMaxImportNameLength);
-    rows.value("dataset.import.fill", GOSSIP_MEMBER(dataset.import.fill), fill.omittedIfEmpty());
-    rows.choice("dataset.import.missing", GOSSIP_MEMBER(dataset.import.missing))
+    rows.value("dataset.import.fill", GOSSIP_MEMBER(dataset.import->fill), fill.omittedIfEmpty());
+    rows.choice("dataset.import.missing", GOSSIP_MEMBER(dataset.import->missing))
         .texts(GOSSIP_TEXT("Missing values"),
                GOSSIP_TEXT("How empty cells in a table are handled: they are imputed with a typical value of their "
                            "column, or their rows are dropped."))
@@ -243,25 +244,25 @@ void addFeatureKeys(const Rows& rows)
 
 void addTextFormatKeys(const Rows& rows)
 {
-    rows.choice("dataset.import.encoding", GOSSIP_MEMBER(dataset.import.text.encoding), {"auto", "UTF-8", "CP932"})
+    rows.choice("dataset.import.encoding", GOSSIP_MEMBER(dataset.import->text.encoding), {"auto", "UTF-8", "CP932"})
         .texts(GOSSIP_TEXT("Encoding"), GOSSIP_TEXT("The character encoding of a list or table. CP932 is Shift_JIS."))
         .labels({{"auto", GOSSIP_TEXT("auto-detect")}});
-    rows.choice("dataset.import.separator", GOSSIP_MEMBER(dataset.import.text.separator), {"auto", ",", ";", "tab"})
+    rows.choice("dataset.import.separator", GOSSIP_MEMBER(dataset.import->text.separator), {"auto", ",", ";", "tab"})
         .texts(GOSSIP_TEXT("Delimiter"),
                GOSSIP_TEXT("The character that separates the cells of a list or table. Usually it is detected."))
         .labels({{"auto", GOSSIP_TEXT("auto-detect")},
                  {",", GOSSIP_TEXT(", (comma)")},
                  {";", GOSSIP_TEXT("; (semicolon)")},
                  {"tab", GOSSIP_TEXT("tab")}});
-    rows.choice("dataset.import.decimal", GOSSIP_MEMBER(dataset.import.text.decimal), {"auto", ".", ","})
+    rows.choice("dataset.import.decimal", GOSSIP_MEMBER(dataset.import->text.decimal), {"auto", ".", ","})
         .texts(GOSSIP_TEXT("Decimal separator"),
                GOSSIP_TEXT("The decimal separator of the numbers in a table. Usually it is detected."))
         .labels(
             {{"auto", GOSSIP_TEXT("auto-detect")}, {".", GOSSIP_TEXT(". (period)")}, {",", GOSSIP_TEXT(", (comma)")}});
-    rows.number("dataset.import.header_row", GOSSIP_MEMBER(dataset.import.text.headerRow), 1, 1000)
+    rows.number("dataset.import.header_row", GOSSIP_MEMBER(dataset.import->text.headerRow), 1, 1000)
         .texts(GOSSIP_TEXT("Header row"),
                GOSSIP_TEXT("The row that names the columns. The rows above it are skipped."));
-    rows.text("dataset.import.sheet", GOSSIP_MEMBER(dataset.import.text.sheet), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.sheet", GOSSIP_MEMBER(dataset.import->text.sheet), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Sheet"),
                GOSSIP_TEXT("The sheet of an Excel workbook. If it is empty, the first one is read."));
 }

@@ -231,7 +231,7 @@ void TestCliPredict::verdictsFollowTheThreshold()
 void TestCliPredict::aPartialModelIsUsedWithAWarning()
 {
     TrainedModel model = *fromOnnx(test::contentOf(m_model).toStdString(), "model.onnx");
-    model.missingSites = {"nagoya"};
+    model.origin.missingSites = {"nagoya"};
     QVERIFY(bool(writeModel(model, "partial.onnx")));
     const Ended ended = cli({"predict", "partial.onnx", "images/0/000.pgm", "--json", "--quiet"});
     QCOMPARE(ended.code, 0);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "tests/support/programs.h"
 #include "tests/support/report_blocks.h"
 
@@ -82,7 +83,7 @@ void TestCliRule::rulesAreComparedUnderTheirNamesEvenIfOneFails()
         QCOMPARE(contentOf(at(table)).count('\n'), 6);
         QVERIFY(contentOf(at(table)).contains("alice,"));
     }
-    const auto report = gossip::report::buildReport(at("marks").toStdString());
+    const auto report = gossip::report::buildReport(at("marks").toStdString(), gossip::datasets::infoOf);
     QVERIFY(report);
     QVERIFY(sentencesOf(report->blocks, ParagraphKind::code).at(2).str().ends_with("  2  while true do end"));
     // Only a text that has kept its template can be translated.

@@ -326,7 +326,7 @@ void TestExportedScript::problemsAreReported()
     QCOMPARE(answersOf(skipped).keys(), QStringList{"whole.pgm"});
 
     TrainedModel partial = *readModel("first/model.onnx");
-    partial.missingSites = {"nagoya", "osaka"};
+    partial.origin.missingSites = {"nagoya", "osaka"};
     QVERIFY(bool(writeModel(partial, "partial.onnx")));
     const QString warning = python({"partial.onnx.py", "whole.pgm"}).err.trimmed();
     QVERIFY2(warning.startsWith("Partial model"), qPrintable(warning));

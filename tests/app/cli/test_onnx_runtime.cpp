@@ -36,8 +36,9 @@ struct ReferenceCase {
 
 std::vector<float> standardised(const ReferenceCase& reference)
 {
-    const ImageShape& whole = reference.model.sampleShape;
-    const ImageShape& part = reference.model.input;
+    const ImageShape whole = reference.model.sampleShape();
+    const data::Standardization scaling = reference.model.networkScaling();
+    const ImageShape& part = reference.model.network.input;
     std::vector<float> scaled;
     for (int plane = 0; plane < kImages * whole.channels; ++plane) {
         const auto channel = std::size_t(plane % whole.channels);
@@ -46,7 +47,7 @@ std::vector<float> standardised(const ReferenceCase& reference)
                 const int row = y + (whole.height - part.height) / 2;
                 const int column = x + (whole.width - part.width) / 2;
                 const float pixel = reference.images[std::size_t((plane * whole.height + row) * whole.width + column)];
-                scaled.push_back((pixel - reference.model.mean[channel]) / reference.model.deviation[channel]);
+                scaled.push_back((pixel - scaling.mean[channel]) / scaling.deviation[channel]);
             }
         }
     }
@@ -66,18 +67,18 @@ ReferenceCase makeReferenceCase(const std::vector<LayerSpec>& layers, const Imag
     test::varyNormalizations(**net, flat);
     ReferenceCase reference;
     reference.classes = classes;
-    reference.model.layers = layers;
-    reference.model.sampleShape = images;
-    reference.model.input = input;
+    reference.model.network.layers = layers;
+    reference.model.input = PixelInput{images};
+    reference.model.network.input = input;
     for (const nn::ParameterView& view : (*net)->parameters()) {
-        reference.model.dims.push_back(view.dims);
+        reference.model.network.dims.push_back(view.dims);
     }
-    reference.model.parameters.resize((*net)->parameterCount());
-    (*net)->exportPlain(flat, reference.model.parameters);
+    reference.model.network.parameters.resize((*net)->parameterCount());
+    (*net)->exportPlain(flat, reference.model.network.parameters);
     RandomStream random(9, RandomPurpose::noise, 0);
     for (int channel = 0; channel < input.channels; ++channel) {
-        reference.model.mean.push_back(float(100 + 20 * channel));
-        reference.model.deviation.push_back(float(50 + 10 * channel));
+        std::get<PixelInput>(reference.model.input).scaling.mean.push_back(float(100 + 20 * channel));
+        std::get<PixelInput>(reference.model.input).scaling.deviation.push_back(float(50 + 10 * channel));
     }
     for (int i = 0; i < classes; ++i) {
         reference.model.classNames.push_back("class " + std::to_string(i));
@@ -205,7 +206,9 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
         layers = named(id.section(QLatin1Char(' '), 0, 0).toLatin1().constData(), input, classes);
     }
     ReferenceCase reference = makeReferenceCase(layers, images, input, classes);
-    reference.model.isTable = id.endsWith(QLatin1String("table"));
+    if (id.endsWith(QLatin1String("table"))) {
+        reference.model.input = TableInput{reference.model.sampleShape().channels, reference.model.networkScaling()};
+    }
     const auto bytes = toOnnx(reference.model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
 
@@ -298,7 +301,7 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
         QVERIFY(largestDifference(&outputs[6 + 3 * i], softmax(expected, 3).data(), 3) < kTolerance);
     }
 
-    model.backboneSource = weights;
+    model.patches()->backboneSource = weights;
     const test::Ended refused = runModel();
     QVERIFY2(refused.code == 1 && refused.err.contains("ExportTheModelWithGossipLab"), qPrintable(refused.err));
 }

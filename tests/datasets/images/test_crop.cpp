@@ -2,6 +2,7 @@
 // Tests `dataset.import.crop`, the part of each image that the model sees.
 #include "datasets/images/image_sample.h"
 #include "datasets/images/preprocessing.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/parser.h"
 #include "tests/datasets/support/images.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 #include "datasets/io/unicode_normalization.h"
+#include "engine/core/spec/import_spec.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QTemporaryDir>
@@ -57,7 +58,7 @@ private:
         GOSSIP_TRY(source);
         const auto scan = datasets::scanImages(*source, spec);
         GOSSIP_TRY(scan);
-        return datasets::manifestOf(*scan, spec.import);
+        return datasets::manifestOf(*scan, *spec.import);
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

@@ -5,6 +5,7 @@
 #include "datasets/images/image_store.h"
 #include "datasets/images/preprocessing.h"
 #include "engine/core/platform/process.h"
+#include "engine/core/spec/import_spec.h"
 #include "tests/datasets/support/images.h"
 
 #include <QTemporaryDir>

@@ -2,9 +2,9 @@
 // Labels: threads
 #include "datasets/images/image_sample.h"
 #include "datasets/images/preprocessing.h"
+#include "datasets/proposal/inspect.h"
 #include "engine/core/checksum.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/tiff_files.h"
 #include "tests/datasets/support/user_files.h"

@@ -2,9 +2,9 @@
 // Labels: stress
 #include "datasets/images/image_source.h"
 #include "datasets/import/import.h"
+#include "datasets/proposal/inspect.h"
 #include "engine/core/platform/system_info.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/memory_tree.h"

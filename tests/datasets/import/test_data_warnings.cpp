@@ -2,8 +2,9 @@
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/import.h"
 #include "datasets/import/parts.h"
+#include "datasets/proposal/inspect.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QTemporaryDir>
@@ -141,7 +142,7 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
     report.questions.back().isSafe = true;
     report.questions.back().choices = {{{"Keep them together", {}}, {}}};
     DatasetSpec spec;
-    spec.import.confirmed = {"torque"};
+    spec.import->confirmed = {"torque"};
     const DataWarnings warnings = warningsAbout(report, spec);
     QCOMPARE(warnings.toFix.size(), std::size_t(1));
     QCOMPARE(warnings.shortcut.str(), std::string("The lamp."));

@@ -61,9 +61,9 @@ Result<Reading> readingOf(const QString& layout, const std::vector<std::string>&
     GOSSIP_TRY(scenario);
     const auto scan = datasets::scanImages(sourceOf(layout), scenario->dataset);
     GOSSIP_TRY(scan);
-    const auto found = datasets::manifestOf(*scan, scenario->dataset.import);
+    const auto found = datasets::manifestOf(*scan, *scenario->dataset.import);
     GOSSIP_TRY(found);
-    return Reading{datasets::layoutOf(*scan, scenario->dataset.import), found->manifest};
+    return Reading{datasets::layoutOf(*scan, *scenario->dataset.import), found->manifest};
 }
 
 /// Returns "roles | classes | sites | number of parts | number left out", and the number of parts with views.
@@ -317,4 +317,5 @@ QTEST_GUILESS_MAIN(TestFolderLayouts)
 }  // namespace test_folder_layouts
 
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/spec/import_spec.h"
 #include "test_folder_layouts.moc"

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/near_duplicates.h"
+#include "datasets/proposal/inspect.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/nearest_neighbor.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/sample_names.h"
 
 #include <QImage>
 #include <QTemporaryDir>
@@ -262,7 +264,8 @@ void TestImageLeakage::unrelatedImagesAreLeftAlone()
     }
     const ImportResult import = inspected();
     QCOMPARE(similarityOf(import.report) + textsOf(import.report, Kind::leak), QString());
-    QCOMPARE(import.data->test.names, inspected({"dataset.split.keep_similar_together=no"}).data->test.names);
+    QCOMPARE(test::sampleNames(import.data->test),
+             test::sampleNames(inspected({"dataset.split.keep_similar_together=no"}).data->test));
 }
 
 void TestImageLeakage::aGivenSplitThatDividesPartsIsSerious()

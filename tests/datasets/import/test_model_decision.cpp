@@ -2,11 +2,13 @@
 // Tests the choice of the proposed model.
 // Labels: threads
 #include "datasets/catalog/catalog.h"
+#include "datasets/proposal/inspect.h"
+#include "datasets/proposal/model_decision.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/pretrained.h"
-#include "engine/study/proposal/inspect.h"
-#include "engine/study/proposal/model_decision.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
+#include "tests/support/sample_names.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -51,16 +53,16 @@ private Q_SLOTS:
     {
         const ImportResult found = inspect(80);
         const Scenario asked = requestModel(found.report.proposal, found.report, kDefaultBackbone);
-        QVERIFY(asked.dataset.import.height > 0);
-        QCOMPARE(requestModel(asked, found.report, "").dataset.import.height, 0);
+        QVERIFY(asked.dataset.import->height > 0);
+        QCOMPARE(requestModel(asked, found.report, "").dataset.import->height, 0);
         Scenario resized = found.report.proposal;
-        resized.dataset.import.height = resized.dataset.import.width = 96;
+        resized.dataset.import->height = resized.dataset.import->width = 96;
         const Result<ImportResult> other = inspectDataset(requestModel(resized, found.report, kDefaultBackbone));
         QCOMPARE(other->report.proposal.model.backbone, std::string(kDefaultBackbone));
         QCOMPARE(other->data->shape.height, 96);
         QVERIFY((*load(other->report.proposal.dataset))->shape == other->data->shape);
-        QVERIFY(other->data->validation.names == found.data->validation.names);
-        QVERIFY(other->data->test.names == found.data->test.names);
+        QVERIFY(test::sampleNames(other->data->validation) == test::sampleNames(found.data->validation));
+        QVERIFY(test::sampleNames(other->data->test) == test::sampleNames(found.data->test));
     }
 
 private:

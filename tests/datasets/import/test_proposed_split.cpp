@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
+#include "datasets/proposal/inspect.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/sample_names.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -60,8 +61,8 @@ void TestProposedSplit::enoughDefectsAreHeldBackForValidation()
     QVERIFY(defects >= 30 && import.data->validation.count() - defects >= 30);
     const Result<DatasetPtr> loaded = load(spec);
     QVERIFY2(bool(loaded), loaded ? "" : loaded.error().str().c_str());
-    QCOMPARE((*loaded)->validation.names, import.data->validation.names);
-    QVERIFY(writeAndInspect({}, ValidationPolicy::fromScenario).data->validation.names.empty());
+    QCOMPARE(test::sampleNames((*loaded)->validation), test::sampleNames(import.data->validation));
+    QVERIFY(test::sampleNames(writeAndInspect({}, ValidationPolicy::fromScenario).data->validation).empty());
 }
 
 void TestProposedSplit::aValidationSplitNeedsEnoughSamples_data()

@@ -3,10 +3,11 @@
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
+#include "datasets/proposal/import_export.h"
+#include "datasets/proposal/inspect.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/import_export.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/sample_names.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -54,7 +55,8 @@ QString warningTextOf(const ImportReport& report, Kind kind)
 
 std::set<std::string> namesOf(const LabeledSamples& images)
 {
-    return {images.names.begin(), images.names.end()};
+    const std::vector<std::string> names = test::sampleNames(images);
+    return {names.begin(), names.end()};
 }
 
 /// Maps each image name to its split, or to the reason why it was excluded.
@@ -163,10 +165,10 @@ void TestUserImport::everyImageIsInExactlyOneSplit()
                                      : sample.split == Split::validation ? data.validation
                                                                          : data.test;
         QVERIFY(seen.emplace(sample.split, sample.indexInSplit).second);
-        QCOMPARE(part.names[sample.indexInSplit], sample.name);
+        QCOMPARE(part.origins[sample.indexInSplit].name, sample.name);
         QCOMPARE(int(part.labels[sample.indexInSplit]), sample.label);
         QCOMPARE(data.groupNames[part.groups[sample.indexInSplit]], sample.site);
-        QVERIFY(part.parts.empty());
+        QCOMPARE(std::ranges::count(part.origins, part.origins[sample.indexInSplit].part, &SampleOrigin::part), 1);
         QCOMPARE(data.classNames[std::size_t(sample.label)], sample.foundClass);
         QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
     }
@@ -197,9 +199,9 @@ void TestUserImport::loadingGivesTheSameData()
     QVERIFY2(loaded, loaded ? "" : loaded.error().str().c_str());
     QCOMPARE((*loaded)->id, std::string("data"));
     QCOMPARE(import.data->id, std::string("data"));
-    QVERIFY((*loaded)->train.names == import.data->train.names);
+    QVERIFY(test::sampleNames((*loaded)->train) == test::sampleNames(import.data->train));
     QVERIFY((*loaded)->train.pixels == import.data->train.pixels);
-    QVERIFY((*loaded)->test.names == import.data->test.names);
+    QVERIFY(test::sampleNames((*loaded)->test) == test::sampleNames(import.data->test));
 }
 
 void TestUserImport::theUploadIsTheSizeOfTheSourceFiles()
@@ -217,7 +219,7 @@ void TestUserImport::theUploadIsTheSizeOfTheSourceFiles()
         const DatasetPtr data = *load(spec);
         std::uint64_t expected = 0;
         for (const LabeledSamples* split : {&data->train, &data->validation}) {
-            for (const std::string& name : split->names) {
+            for (const std::string& name : test::sampleNames(*split)) {
                 expected += std::uint64_t(QFile(m_folder->filePath(QString::fromStdString("data/" + name))).size());
             }
         }
@@ -347,7 +349,7 @@ void TestUserImport::aTinyDatasetHasNoValidationSet()
     write(user_files::images("a", 10, 1) + user_files::images("b", 2, 2));
     const DatasetPtr data = *load(scenario({"dataset.split.validation_share=0.5"}).dataset);
     QCOMPARE(data->validation.count(), std::size_t(0));
-    QCOMPARE(data->train.names, (*load(scenario().dataset))->train.names);
+    QCOMPARE(test::sampleNames(data->train), test::sampleNames((*load(scenario().dataset))->train));
     QCOMPARE(std::ranges::count(data->train.labels, 1), 1);
 }
 
@@ -548,10 +550,12 @@ void TestUserImport::partsAreNumberedAndStayOnOneSide()
               user_files::images("lot" + QByteArray::number(lot) + "/ng", 2, 2 * lot + 1));
     }
     const DatasetPtr data = inspected({R"(dataset.import.levels=["part", "class"])"}).data;
-    const std::set<std::uint32_t> trained(data->train.parts.begin(), data->train.parts.end());
+    std::set<std::uint32_t> trained;
+    std::ranges::transform(data->train.origins, std::inserter(trained, trained.end()), &SampleOrigin::part);
     QCOMPARE(4 * trained.size(), data->train.count());
-    QCOMPARE(data->test.parts.size(), data->test.count());
-    QVERIFY(std::ranges::none_of(data->test.parts, [&trained](std::uint32_t part) { return trained.contains(part); }));
+    QCOMPARE(data->test.origins.size(), data->test.count());
+    QVERIFY(std::ranges::none_of(data->test.origins,
+                                 [&trained](const SampleOrigin& each) { return trained.contains(each.part); }));
 }
 
 void TestUserImport::aChangedRoleReadsNoFileAgain()

@@ -4,6 +4,7 @@
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_source.h"
 #include "datasets/tables/table_values.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <QByteArray>
 
@@ -43,7 +44,7 @@ inline datasets::TableScan scanOfTables(const std::vector<std::pair<std::string,
 /// Only the training samples have labels. Aborts the test if that fails.
 inline Dataset trainingSetFromTable(const QByteArray& csv, const DatasetSpec& spec = {})
 {
-    const datasets::TableScan scan = scanOfTables({{"a.csv", csv}}, spec.import.text);
+    const datasets::TableScan scan = scanOfTables({{"a.csv", csv}}, spec.import->text);
     Result<datasets::Manifest> manifest = datasets::manifestOf(scan, spec);
     if (!manifest) {
         qFatal("%s", manifest.error().str().c_str());

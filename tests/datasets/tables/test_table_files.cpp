@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/proposal/inspect.h"
 #include "datasets/tables/formats/workbook_numbers.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
-#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/tables.h"
 #include "tests/datasets/support/workbooks.h"

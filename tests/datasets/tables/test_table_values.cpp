@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_values.h"
+#include "engine/core/spec/import_spec.h"
 #include "tests/datasets/support/tables.h"
 
 #include <array>
@@ -34,7 +35,8 @@ private Q_SLOTS:
             test::trainingSetFromTable("x,kind,split,class\n1,k,train,a\n5,m,train,b\n,,train,a\n900,new,test,b\n");
         QCOMPARE(data.train.values, (Values{1, 1, 0, 5, 0, 1, 3, 1, 0}));
         QCOMPARE(data.test.values, (Values{900, 0, 0}));
-        QVERIFY(data.train.isImputed.size() == 9 && data.train.isImputed[6] && !data.train.isImputed[0]);
+        QCOMPARE(data.train.origins.back().imputedInputs, std::vector<std::uint32_t>{0});
+        QVERIFY(data.train.origins.front().imputedInputs.empty());
         QCOMPARE(data.labelColumn, std::string("class"));
     }
 
@@ -47,9 +49,9 @@ private Q_SLOTS:
     void listedColumnsMakeTheDescriptionIndependentOfTheFile()
     {
         DatasetSpec spec;
-        spec.import.columns = {"kind", "x"};
-        spec.import.categories = {{"kind", {"m", "k"}}};
-        spec.import.fill = {{"x", 2.0}};
+        spec.import->columns = {"kind", "x"};
+        spec.import->categories = {{"kind", {"m", "k"}}};
+        spec.import->fill = {{"x", 2.0}};
         QCOMPARE(test::trainingSetFromTable("x,kind,class\n1.5,k,a\n3,k,b\n", spec).preprocessing,
                  test::trainingSetFromTable("class;kind;note;x\na;m;p;7,5\nb;m;q;7,5\n", spec).preprocessing);
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/parser.h"
 #include "tests/datasets/support/tables.h"
 
@@ -55,7 +56,7 @@ DatasetSpec specWith(const std::vector<std::string>& settings)
 Result<Manifest> manifestFor(const QByteArray& csv, const std::vector<std::string>& settings = {})
 {
     const DatasetSpec spec = specWith(settings);
-    return manifestOf(test::scanOfTables({{"a.csv", csv}}, spec.import.text), spec);
+    return manifestOf(test::scanOfTables({{"a.csv", csv}}, spec.import->text), spec);
 }
 
 QString refusalOf(const Result<Manifest>& manifest)

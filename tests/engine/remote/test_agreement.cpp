@@ -2,6 +2,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/philox.h"
 #include "engine/core/platform/files.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/remote/study/agreement.h"
 
@@ -97,25 +98,25 @@ private Q_SLOTS:
         std::vector sites{site({"OK", "NG"}, 0), site({"OK", "NG"}, 0)};
         sites[0].shape = {3, 64, 96};
         Scenario own;
-        own.dataset.import.crop.left = 0.25;
-        own.dataset.import.height = own.dataset.import.width = 224;
+        own.dataset.import->crop.left = 0.25;
+        own.dataset.import->height = own.dataset.import->width = 224;
         own.dataset.split.seed = 77;
         own.training.learningRate = 1e-9;
         const Scenario pretrained = *agree(sites, 1, StudyRecipe::pretrained, own);
-        QCOMPARE(pretrained.dataset.import.crop, own.dataset.import.crop);
-        QCOMPARE(pretrained.dataset.import.width, 224);
+        QCOMPARE(pretrained.dataset.import->crop, own.dataset.import->crop);
+        QCOMPARE(pretrained.dataset.import->width, 224);
         QCOMPARE(pretrained.dataset.split.seed, 77U);
         QCOMPARE(pretrained.training.learningRate, 0.01);
         const Scenario fromScratch = *agree(sites, 1, StudyRecipe::fromScratch, own);
-        QCOMPARE(fromScratch.dataset.import.width, 96);
-        QVERIFY(fromScratch.dataset.import.color == ImportColor::rgb);
+        QCOMPARE(fromScratch.dataset.import->width, 96);
+        QVERIFY(fromScratch.dataset.import->color == ImportColor::rgb);
     }
 
     void tablesGetOneOrderOfColumnsAndTheCategoriesOfAll()
     {
         const std::vector sites{site({"OK", "NG"}, 0, {{"width", {}}, {"alloy", {"x", "y"}}}),
                                 site({"OK", "NG"}, 0, {{"alloy", {"z", "x", "*"}}, {"width", {}}})};
-        const ImportSpec import = agree(sites, 1, StudyRecipe::linearTable)->dataset.import;
+        const ImportSpec import = *agree(sites, 1, StudyRecipe::linearTable)->dataset.import;
         QCOMPARE(import.columns, (std::vector<std::string>{"width", "alloy"}));
         QCOMPARE(import.categories.at(0).second, (std::vector<std::string>{"x", "y", "z", "*"}));
     }
@@ -159,7 +160,7 @@ private Q_SLOTS:
             QCOMPARE(columnsFor(other, given), QStringList{"width"});
         }
         Scenario unwilling = given;
-        unwilling.dataset.import.leaveOut = {"alloy"};
+        unwilling.dataset.import->leaveOut = {"alloy"};
         QCOMPARE(columnsFor("alloy", unwilling), QStringList{"width"});
     }
 

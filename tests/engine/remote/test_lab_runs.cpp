@@ -2,6 +2,7 @@
 // Labels: threads serial
 #include "datasets/catalog/catalog.h"
 #include "engine/core/checksum.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/model_codec.h"
@@ -39,7 +40,7 @@ DatasetPtr images(std::uint32_t count, std::uint32_t brightest)
     RandomStream random(count, RandomPurpose::noise, 0);
     for (std::uint32_t i = 0; i < count; ++i) {
         set.train.labels.push_back(i % 2);
-        set.train.names.push_back("secret-" + std::to_string(i));
+        set.train.origins.push_back({"secret-" + std::to_string(i)});
         std::generate_n(std::back_inserter(set.train.pixels), 16, [&] { return random.below(brightest); });
     }
     set.test = set.train;
@@ -340,8 +341,8 @@ private Q_SLOTS:
         const Scenario harmless = *makeDistributedScenario(endless({"workload=training", "dataset.id=digits"}), {"B"});
         const std::vector<std::pair<std::function<void(Scenario&)>, std::string>> attacks{
             {[](Scenario& s) { s.dataset.path = "/home"; }, "only in a study"},
-            {[](Scenario& s) { s.dataset.import.corrections = "/etc/passwd"; }, "dataset.import.corrections"},
-            {[](Scenario& s) { s.dataset.import.exclude = {"secret.png"}; }, "dataset.import.exclude"},
+            {[](Scenario& s) { s.dataset.import->corrections = "/etc/passwd"; }, "dataset.import.corrections"},
+            {[](Scenario& s) { s.dataset.import->exclude = {"secret.png"}; }, "dataset.import.exclude"},
             {[](Scenario& s) { s.model = {.id = "patch-head", .layers = {}, .backbone = "/home/model.safetensors"}; },
              "model.backbone"},
             {[](Scenario& s) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "engine/compare/result/comparison_result.h"
 #include "engine/report/report.h"
 #include "engine/scenario/key_labels.h"
@@ -19,7 +20,7 @@ namespace {
 
 report::Document read(const std::string& folder)
 {
-    Result<report::Document> document = report::buildReport(folder);
+    Result<report::Document> document = report::buildReport(folder, datasets::infoOf);
     if (!document) {
         qFatal("%s", document.error().str().c_str());
     }
@@ -362,7 +363,7 @@ void TestReport::anInterruptedComparisonGetsAWarning()
     for (const QString& name : names) {
         QFile::remove(runs.filePath(name + QStringLiteral("/summary.json")));
     }
-    QVERIFY(!report::buildReport(folder));
+    QVERIFY(!report::buildReport(folder, datasets::infoOf));
 }
 
 void TestReport::theNumberOfVariedKeysDecidesTheChart_data()
@@ -414,8 +415,8 @@ void TestReport::anUnreachedTargetIsReported()
 void TestReport::otherFoldersAreRefused()
 {
     const QTemporaryDir dir;
-    QVERIFY(!report::buildReport(dir.path().toStdString()));
-    QVERIFY(!report::buildReport("/nowhere"));
+    QVERIFY(!report::buildReport(dir.path().toStdString(), datasets::infoOf));
+    QVERIFY(!report::buildReport("/nowhere", datasets::infoOf));
 }
 
 void TestReport::withoutATargetNoneIsMentioned()

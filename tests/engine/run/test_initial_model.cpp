@@ -175,8 +175,10 @@ private Q_SLOTS:
     void seenTestImagesAreCountedOverGenerations()
     {
         constexpr std::size_t kSeen = 7;
-        const DatasetPtr first = changed(stripes(), [](Dataset& data) { data.train.names.resize(data.train.count()); });
-        const DatasetPtr second = changed(darker(), [](Dataset& data) { data.train.names.resize(data.train.count()); });
+        const DatasetPtr first =
+            changed(stripes(), [](Dataset& data) { data.train.origins.resize(data.train.count()); });
+        const DatasetPtr second =
+            changed(darker(), [](Dataset& data) { data.train.origins.resize(data.train.count()); });
         const DatasetPtr leaky = changed(second, [&first](Dataset& data) {
             std::copy_n(first->train.pixels.begin(), kSeen * data.shape.size(), data.test.pixels.begin());
         });

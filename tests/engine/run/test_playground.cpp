@@ -45,10 +45,12 @@ Settings drawing(int yellow, int green)
 /// A naive forward pass through linear layers with ReLUs between them.
 double logOdds(const TrainedModel& model, double x, double y)
 {
-    std::vector<double> values{(x - model.mean[0]) / model.deviation[0], (y - model.mean[1]) / model.deviation[1]};
-    const float* weight = model.parameters.data();
-    for (std::size_t tensor = 0; tensor < model.dims.size(); tensor += 2) {
-        std::vector<double> next(std::size_t(model.dims[tensor][0]));
+    const data::Standardization scaling = model.networkScaling();
+    std::vector<double> values{(x - scaling.mean[0]) / scaling.deviation[0],
+                               (y - scaling.mean[1]) / scaling.deviation[1]};
+    const float* weight = model.network.parameters.data();
+    for (std::size_t tensor = 0; tensor < model.network.dims.size(); tensor += 2) {
+        std::vector<double> next(std::size_t(model.network.dims[tensor][0]));
         for (double& sum : next) {
             for (const double value : values) {
                 sum += *weight++ * (tensor == 0 ? value : std::max(value, 0.0));

@@ -47,7 +47,7 @@ std::shared_ptr<Dataset> someTable()
             const float b = draw();
             part->values.insert(part->values.end(), {300.0F + a, 1e5F * b, draw()});
             part->labels.push_back(a + b > 0.3F ? 1 : 0);
-            part->names.push_back("row " + std::to_string(row + 2));
+            part->origins.push_back({"row " + std::to_string(row + 2)});
         }
     }
     return table;
@@ -373,7 +373,7 @@ void TestRun::aSubsetOfUserFilesIsSampledFromAllOfThem()
 {
     auto data = std::make_shared<Dataset>(*stripes());
     const std::size_t count = data->test.count();
-    data->test.names.assign(count, "file");
+    data->test.origins.assign(count, {"file"});
     const auto run = Run::start(training(R"(, "stop": {"steps": 4})"), data, {});
     QVERIFY2(bool(run), run ? "" : run.error().str().c_str());
     (*run)->wait();
@@ -395,7 +395,7 @@ void TestRun::withAGoodClassARunWritesInspectionMetrics()
     data->test.labels.resize(half);
     data->test.pixels.resize(half * data->shape.size());
     Scenario scenario = training(R"(, "stop": {"epochs": 2})");
-    scenario.dataset.import.goodClass = "rising";
+    scenario.dataset.import->goodClass = "rising";
     QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = Run::start(scenario, data, {.folder = folder});
@@ -409,7 +409,7 @@ void TestRun::withAGoodClassARunWritesInspectionMetrics()
     QCOMPARE(misses["count"].get<std::uint64_t>(), missed);
     QCOMPARE(misses["of"].get<std::size_t>(), half - half / 4);
 
-    scenario.dataset.import.goodClass = "round";
+    scenario.dataset.import->goodClass = "round";
     const auto refused = Run::start(scenario, data, {});
     QVERIFY(!refused);
     QVERIFY(refused.error().str().find(R"("horizontal", "vertical", "rising", "falling")") != std::string::npos);
@@ -476,5 +476,6 @@ QTEST_GUILESS_MAIN(TestRun)
 
 }  // namespace test_run
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/run/folder/summary_json.h"
 #include "test_run.moc"

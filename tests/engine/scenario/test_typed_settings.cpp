@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests values as users type them after --set: the shell removes quotation marks, and a class may be named 0 or true.
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/scenario/parser.h"
 
@@ -48,7 +49,7 @@ void TestTypedSettings::namesNeedNoQuotationMarks()
     QFETCH(QString, typed);
     QFETCH(QStringList, columns);
     QStringList found;
-    for (const std::string& column : with("dataset.import.leave_out=" + typed.toStdString()).dataset.import.leaveOut) {
+    for (const std::string& column : with("dataset.import.leave_out=" + typed.toStdString()).dataset.import->leaveOut) {
         found << QString::fromStdString(column);
     }
     QCOMPARE(found, columns);
@@ -56,10 +57,10 @@ void TestTypedSettings::namesNeedNoQuotationMarks()
 
 void TestTypedSettings::aNameMayLookLikeANumber()
 {
-    QCOMPARE(with("dataset.import.good_class=0").dataset.import.goodClass, std::string("0"));
-    QCOMPARE(with("dataset.import.good_class=1.0").dataset.import.goodClass, std::string("1.0"));
-    QCOMPARE(with("dataset.import.good_class=true").dataset.import.goodClass, std::string("true"));
-    QCOMPARE(with("dataset.import.good_class=\"0\"").dataset.import.goodClass, std::string("0"));
+    QCOMPARE(with("dataset.import.good_class=0").dataset.import->goodClass, std::string("0"));
+    QCOMPARE(with("dataset.import.good_class=1.0").dataset.import->goodClass, std::string("1.0"));
+    QCOMPARE(with("dataset.import.good_class=true").dataset.import->goodClass, std::string("true"));
+    QCOMPARE(with("dataset.import.good_class=\"0\"").dataset.import->goodClass, std::string("0"));
     QCOMPARE(with("name=2026").name, std::string("2026"));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
 #include "datasets/catalog/catalog.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/heat_map.h"
 #include "engine/report/study/study_page.h"
@@ -77,10 +78,10 @@ private Q_SLOTS:
         const auto offered = [](double missed, const char* shrinking, int height, int width) {
             Study study = sampleStudy({.local = missed, .together = missed});
             study.scenario.model.backbone = "dinov2-small";
-            study.scenario.dataset.import.height = height;
-            study.scenario.dataset.import.width = width;
+            study.scenario.dataset.import->height = height;
+            study.scenario.dataset.import->width = width;
             study.data.warnings.shrinking.text = shrinking;
-            const ImportSpec size = inMoreDetail(study).value_or(Scenario()).dataset.import;
+            const ImportSpec size = *inMoreDetail(study).value_or(Scenario()).dataset.import;
             return std::pair(size.height, size.width);
         };
         QCOMPARE(offered(0.4, "Shrunk.", 196, 266), std::pair(392, 532));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the step "Check the data" with the real import, on small generated folders and tables.
 // Labels: threads
+#include "engine/core/spec/import_spec.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
 #include "tests/ui/support/cut_off.h"
@@ -257,7 +258,7 @@ private Q_SLOTS:
         QTest::keyClick(&view, Qt::Key_Up, Qt::ShiftModifier);
         user::click(*view.window(), "Apply");
         QTRY_VERIFY_WITH_TIMEOUT(import.isReady() && page.findChild<QDialog*>() == nullptr, user::kPatienceMs);
-        const ImageArea crop = import.scenario().dataset.import.crop;
+        const ImageArea crop = import.scenario().dataset.import->crop;
         QVERIFY(crop.left == 0.01 && crop.top == 0.0 && std::abs(crop.right - 0.11) < 0.01 &&
                 std::abs(crop.bottom - 0.49) < 0.01);
         QCOMPARE(import.found()->data->shape.width, import.found()->report.sizes.front().width);  // At full size.
@@ -267,7 +268,7 @@ private Q_SLOTS:
         user::click(*page.findChild<QDialog*>(), "Whole image");
         user::click(*page.findChild<QDialog*>(), "Apply");
         QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
-        QVERIFY(import.scenario().dataset.import.crop.isWhole() && import.found()->data->shape == uncropped);
+        QVERIFY(import.scenario().dataset.import->crop.isWhole() && import.found()->data->shape == uncropped);
     }
 
     void cancelingTheFirstReadingClosesTheData()

@@ -2,8 +2,8 @@
 // Tests the steps "Result", "Review" and "Export" in the window, on a tiny dataset.
 // Labels: threads
 #include "datasets/inference/predictor.h"
+#include "datasets/review/review.h"
 #include "engine/report/study/study_page.h"
-#include "engine/study/review/review.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
 #include "tests/ui/support/cut_off.h"
@@ -653,12 +653,13 @@ void TestStudyScreen::shrunkImagesCanBeRepeatedInMoreDetail()
     yourData().startStudy();
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     click("Repeat in more detail · Takes less than a minute");
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->scenario.dataset.import.width == 32, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->scenario.dataset.import->width == 32, kPatienceMs);
 }
 
 QTEST_MAIN(TestStudyScreen)
 
 }  // namespace test_study_screen
 
+#include "engine/core/spec/import_spec.h"
 #include "test_study_screen.moc"
 #include "tests/support/random_backbone.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the Lab loses no run, and deletes none unasked.
 // Labels: threads
+#include "engine/core/spec/import_spec.h"
 #include "engine/lessons/lesson_catalog.h"
 #include "tests/ui/support/lab_rig.h"
 #include "ui/lab/demo/demo_session.h"
@@ -213,7 +214,7 @@ private Q_SLOTS:
         m_rig->importTwoSites();
         const Scenario whole = m_rig->sessions->yourData.importSession().scenario();
         Scenario cropped = whole;
-        cropped.dataset.import.crop = ImageArea{.right = 0.5};
+        cropped.dataset.import->crop = ImageArea{.right = 0.5};
         QVERIFY(dataKeyOf(cropped) != dataKeyOf(whole));
     }
 

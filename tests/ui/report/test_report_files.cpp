@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report files by reading them back with independent programs.
+#include "datasets/catalog/catalog.h"
 #include "engine/scenario/provenance.h"
 #include "tests/support/programs.h"
 #include "tests/support/report_blocks.h"
@@ -51,7 +52,7 @@ bool hasPdfToText()
 
 QString write(const QTemporaryDir& dir, const std::string& folder, const char* name, const char* language)
 {
-    const Result<report::Document> document = report::buildReport(folder);
+    const Result<report::Document> document = report::buildReport(folder, datasets::infoOf);
     if (!document) {
         qFatal("%s", document.error().str().c_str());
     }
@@ -133,8 +134,8 @@ void TestReportFiles::theExportCommandWritesCharts()
          {"<svg", "Training loss", "Consensus distance", "95\u00A0% confidence interval", "GoSGD", "[s]"}) {
         QVERIFY2(compared.contains(QString::fromUtf8(text)), text);
     }
-    QVERIFY(!compared.contains(
-        QString::fromStdString(answerOf(*report::buildReport(protocols)).at(0).str())));  // No verdict.
+    QVERIFY(!compared.contains(QString::fromStdString(
+        answerOf(*report::buildReport(protocols, datasets::infoOf)).at(0).str())));  // No verdict.
     QVERIFY(exported(protocols + "/runs/gosgd-1", "run.svg").contains("Training loss"));
     exported(protocols, "protocols.png");
     QCOMPARE(QImage(dir.filePath("protocols.png")).width(), 2560);
@@ -245,7 +246,7 @@ void TestReportFiles::anUnknownPdfComesBackAsItIs()
 void TestReportFiles::writeFailuresAreReported()
 {
     const QTemporaryDir dir;
-    const Result<report::Document> document = report::buildReport(runIn(dir, crashing()));
+    const Result<report::Document> document = report::buildReport(runIn, datasets::infoOf(dir, crashing()));
     QVERIFY(document);
     QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
 }
@@ -261,7 +262,7 @@ void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
         Scenario scenario = crashing();
         scenario.stop.seconds = 0.1;
         (*Run::start(scenario, data, {.folder = folder, .threads = 2}))->wait();
-        const Result<void> written = writeReport(*report::buildReport(folder), folder + ".pdf", "ja");
+        const Result<void> written = writeReport(*report::buildReport(folder, datasets::infoOf), folder + ".pdf", "ja");
         return written ? textOf(QString::fromStdString(folder + ".pdf")) : QString();
     };
     const ReportLanguage japanese("ja");

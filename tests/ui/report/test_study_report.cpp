@@ -2,6 +2,7 @@
 // Tests the report and the workbook of a study by reading them back with poppler and openpyxl.
 #include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/report/study/study_page.h"
 #include "engine/report/study/study_report.h"
@@ -161,7 +162,7 @@ void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
 {
     for (const SampleStudyKind& kind : kSampleStudyKinds) {
         const Study study = sampleStudy(kind);
-        const report::Document document = report::buildStudyReport(study, sampleStudyImages(), {});
+        const report::Document document = report::buildStudyReport(study, {}, sampleStudyImages(), {});
         for (const char* code : {"en", "ja"}) {
             const QString pdf = write(document, "report.pdf", code);
             const QStringList pages = pagesOf(pdf);
@@ -185,7 +186,7 @@ void TestStudyReport::aStudyOnSeveralPcsMentionsNoCentralizedModel()
     const Study study = sampleStudy({StudyVerdict::open, 0.1, 0.1, 0.7, 100, 2, false, 1});
     QCOMPARE(studyPage(study).charts.front().bars.size(), std::size_t(2));
     const QString text =
-        pagesOf(write(report::buildStudyReport(study, {}, {}), "pcs.pdf", "en")).join(u' ').simplified();
+        pagesOf(write(report::buildStudyReport(study, {}, {}, {}), "pcs.pdf", "en")).join(u' ').simplified();
     QVERIFY(text.contains("on its own PC") && text.contains("have every site agree"));
     QVERIFY(!text.contains(QRegularExpression("[Cc]entralized|[Aa]ll-reduce|policy")));
 }
@@ -195,7 +196,7 @@ void TestStudyReport::fivePagesSufficeForAnyData()
     for (const auto& [code, letter] : {std::pair("en", "W"), std::pair("ja", "傷")}) {
         const std::string name = QString(letter).repeated(500).toStdString();
         const report::StudyReportOptions options{.title = name, .author = name, .company = name};
-        const report::Document document = report::buildStudyReport(largeStudy(name), nineImages(64, 64), options);
+        const report::Document document = report::buildStudyReport(largeStudy(name), {}, nineImages(64, 64), options);
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
         QVERIFY2(pages.size() <= 5, qPrintable(QString::number(pages.size())));
     }
@@ -209,7 +210,7 @@ void TestStudyReport::thereAreNoScenarioKeysAndNoCutOffSentences()
                                                    user_files::images("B/dent", 8, 4));
     DatasetSpec dataset;
     dataset.path = m_dir.filePath("parts").toStdString();
-    dataset.import.levels = {FolderRole::site, FolderRole::label};
+    dataset.import->levels = {FolderRole::site, FolderRole::label};
     std::vector<LocalizedText> warnings = (*datasets::load(dataset))->warnings.general;
     QVERIFY(warnings.front().str().find("dataset.import.classes") != std::string::npos);
     const std::vector<std::string> columns{"temperature of the mold", "pressure of the second stage", "repair code"};
@@ -220,12 +221,12 @@ void TestStudyReport::thereAreNoScenarioKeysAndNoCutOffSentences()
         study.prices.todaysMonthlyCost = 1e8;
         study.prices.todaysMissRate = 0.1;
         study.scenario.model.backbone = "dinov2-small";
-        study.scenario.dataset.import.height = study.scenario.dataset.import.width = imageSide;
+        study.scenario.dataset.import->height = study.scenario.dataset.import->width = imageSide;
         study.data.warnings = {.general = warnings, .shortcut = warnings.back(), .shrinking = {"Shrunk.", {}}};
         const StudyPage page = studyPage(study);
         QVERIFY(page.nextStep.str().find("dataset.import.crop") != std::string::npos);
         for (const char* code : {"en", "ja"}) {
-            const QString pdf = write(report::buildStudyReport(study, {}, {}), "plain.pdf", code);
+            const QString pdf = write(report::buildStudyReport(study, {}, {}, {}), "plain.pdf", code);
             const QString text = withoutSpaces(pagesOf(pdf).join(u' '));
             QVERIFY2(!text.contains(QRegularExpression("dataset\\.|[(（][)）]")), qPrintable(text));
             QCOMPARE(text.count(withoutSpaces(QString::fromStdString(warnings.back().str()))), 2);
@@ -239,7 +240,7 @@ void TestStudyReport::imagesAreLargeAndNamed()
     constexpr double kCentimetersPerInch = 2.54;
     for (const auto& [height, width, minCentimeters] : {std::tuple(200, 200, 5.0), {40, 800, 16.0}, {800, 40, 16.0}}) {
         const QString pdf =
-            write(report::buildStudyReport(sampleStudy(), nineImages(height, width), {}), "images.pdf", "en");
+            write(report::buildStudyReport(sampleStudy(), {}, nineImages(height, width), {}), "images.pdf", "en");
         QVERIFY(pagesOf(pdf).join(u' ').contains("part8.png"));
         const QStringList last =
             runProgram("pdfimages", {"-list", pdf}).out.trimmed().section(u'\n', -1).split(u' ', Qt::SkipEmptyParts);
@@ -275,7 +276,7 @@ void TestStudyReport::givenPricesReplaceTheStoredOnes()
 {
     const ReportLanguage english("en");
     const auto pageWith = [&](const ProductionAssumptions& prices) {
-        return textsOf(*report::buildReport(m_folder, {.prices = prices})->studyPage, english);
+        return textsOf(*report::buildReport(m_folder, datasets::infoOf, {.prices = prices})->studyPage, english);
     };
     const QStringList unpriced = textsOf(studyPage(*setStudyPrices(m_folder, {})), english);
     const QStringList priced = pageWith(somePrices(7000.0));
@@ -298,7 +299,8 @@ void TestStudyReport::theDateIsLocal()
         tzset();
         const auto today = [hours] { return QDateTime::currentDateTimeUtc().addSecs(3600 * hours).date(); };
         const QDate before = today();
-        const QDate date = QDate::fromString(QString::fromStdString(report::buildReport(m_folder)->date), Qt::ISODate);
+        const QDate date = QDate::fromString(
+            QString::fromStdString(report::buildReport(m_folder, datasets::infoOf)->date), Qt::ISODate);
         QVERIFY(date == before || date == today());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/catalog/catalog.h"
 #include "engine/remote/node/node.h"
 #include "ui/common/background_job.h"
 
@@ -49,7 +50,7 @@ private:
     void setNode(const std::shared_ptr<Node>& node, const Error& failure);
     void poll();
 
-    NodeOptions m_options;
+    NodeOptions m_options{datasets::builtInSource()};
     std::shared_ptr<Node> m_node;
     NodeStatus m_status;
     QString m_failure;

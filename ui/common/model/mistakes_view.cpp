@@ -43,10 +43,10 @@ SampleTile mistakeTile(const ConfidentMistake& entry, const Dataset& dataset)
                     percentText(entry.probability, 0)};
     if (tile.image.isNull()) {
         tile.details = mistakeRowDetails(dataset, sample);
-    } else if (test.names.empty()) {
+    } else if (test.origins.empty()) {
         tile.details = tile.caption.join(u' ');
     } else {
-        tile.details = QString::fromStdString(test.names[sample]);
+        tile.details = QString::fromStdString(test.origins[sample].name);
     }
     return tile;
 }

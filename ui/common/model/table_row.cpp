@@ -33,12 +33,12 @@ QString cellText(const datasets::FeatureColumn& column, const float* values)
 
 QString rowText(const gossip::LabeledSamples& split, std::size_t number)
 {
-    if (!split.pixels.empty() || number >= split.names.size()) {
+    if (!split.pixels.empty() || number >= split.origins.size()) {
         return {};
     }
     // The import names a row "row 17" in every language, so the word is translated here.
     constexpr QLatin1String kRowPrefix("row ");
-    QString name = QString::fromStdString(split.names[number]);
+    QString name = QString::fromStdString(split.origins[number].name);
     if (!name.startsWith(kRowPrefix)) {
         return name;
     }

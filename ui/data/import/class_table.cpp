@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/class_table.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/display_text.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -163,7 +164,7 @@ QWidget* ClassTable::makeNameCell(const std::string& name)
     good->setAccessibleName(tr("%1 is the good class").arg(text));
     good->setToolTip(tr("Missed defects and false alarms are counted against the good class."));
     connect(good, &QPushButton::clicked, this, [this, name](bool isChecked) {
-        ImportSpec import = m_session.requested().dataset.import;
+        ImportSpec import = *m_session.requested().dataset.import;
         import.goodClass = isChecked ? name : std::string(kNone);
         m_session.setImport(import);
     });

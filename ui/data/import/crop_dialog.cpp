@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/crop_dialog.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_session.h"
@@ -164,7 +165,7 @@ public:
         const QString help = tr("Drag a rectangle around the area in which defects can occur. The model sees only this "
                                 "area of every image, and so in more detail. The arrow keys move the rectangle, and "
                                 "with Shift they resize it.");
-        auto* view = new CropView(session.found(), session.requested().dataset.import.crop);
+        auto* view = new CropView(session.found(), session.requested().dataset.import->crop);
         view->setAccessibleName(tr("Crop rectangle"));
         view->setAccessibleDescription(help);
         auto* buttons = new QDialogButtonBox;

@@ -20,7 +20,7 @@ constexpr double kExampleRadius = 4.0;
 
 const ImageArea& cropOf(const datasets::ImportResult& import)
 {
-    return import.report.proposal.dataset.import.crop;
+    return import.report.proposal.dataset.import->crop;
 }
 
 }  // namespace

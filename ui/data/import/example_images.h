@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/import/import.h"
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/background_job.h"
 
 #include <QImage>

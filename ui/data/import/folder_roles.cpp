@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/folder_roles.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/forms/choice_box.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -112,7 +113,7 @@ void FolderRoles::refresh()
         m_boxes[level]->update();
     }
     const bool needsPattern = std::ranges::count(source.levels, FolderRole::label, &datasets::FolderLevel::role) == 0;
-    const std::string& entered = m_session.requested().dataset.import.classPattern;
+    const std::string& entered = m_session.requested().dataset.import->classPattern;
     m_title->setVisible(!source.levels.empty());
     m_pattern->setText(QString::fromStdString(entered.empty() ? source.classPattern : entered));
     m_pattern->setVisible(needsPattern);
@@ -147,7 +148,7 @@ void FolderRoles::addLevel()
 /// the two levels swap their roles.
 void FolderRoles::chooseRole(std::size_t level)
 {
-    ImportSpec import = m_session.requested().dataset.import;
+    ImportSpec import = *m_session.requested().dataset.import;
     // The setting needs a role for every level. If it lacks them, the detected roles are the starting point.
     if (import.levels.size() != m_session.layout().levels.size()) {
         import.levels.clear();
@@ -177,7 +178,7 @@ void FolderRoles::commitPattern()
         return;
     }
     m_pattern->setModified(false);
-    ImportSpec import = m_session.requested().dataset.import;
+    ImportSpec import = *m_session.requested().dataset.import;
     import.classPattern = m_pattern->text().toStdString();
     import.classes.clear();
     import.goodClass.clear();

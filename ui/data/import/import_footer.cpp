@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_footer.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/model_label.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -140,7 +141,7 @@ QString ImportFooter::trainingText() const
     if (!m_session.found()->report.goodClass.empty()) {
         parts << tr("%1 false alarms").arg(compactPercentText(m_session.falseAlarmRate()));
     }
-    if (!scenario.dataset.import.crop.isWhole()) {
+    if (!scenario.dataset.import->crop.isWhole()) {
         parts << tr("cropped");
     }
     return parts.join(tr(" · "));

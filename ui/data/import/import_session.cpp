@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_session.h"
 
+#include "datasets/proposal/model_decision.h"
+#include "engine/learning/backbone/pretrained.h"
 #include "engine/scenario/parser.h"
 #include "engine/study/predicted_samples.h"
-#include "engine/study/proposal/model_decision.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
 
@@ -79,7 +80,7 @@ void ImportSession::openPath(const QString& path, const QStringList& folders)
     // Once `classes` lists any class, the import leaves out all others. Mapping each folder to itself thus selects it.
     for (const QString& folder : folders) {
         const std::string name = folder.toStdString();
-        dataset.import.classes.push_back({name, {name}});
+        dataset.import->classes.push_back({name, {name}});
     }
     if (const Result<Scenario> resolved = checkScenario(settings.requested)) {
         settings.requested = *resolved;
@@ -168,7 +169,7 @@ Scenario ImportSession::scenario() const
 void ImportSession::setImport(const ImportSpec& import)
 {
     ImportSettings next = m_settings;
-    next.requested.dataset.import = import;
+    *next.requested.dataset.import = import;
     change(std::move(next));
 }
 
@@ -181,7 +182,7 @@ void ImportSession::setCrop(const ImageArea& crop)
         next.pendingBackbone = requested().model.backbone;
         next.requested = requestModel(requested(), m_found->report, {});
     }
-    next.requested.dataset.import.crop = crop;
+    next.requested.dataset.import->crop = crop;
     change(std::move(next));
 }
 

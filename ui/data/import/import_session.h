@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/proposal/inspect.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/study/proposal/inspect.h"
 #include "engine/study/study.h"
 #include "ui/common/background_job.h"
 #include "ui/data/earlier_studies.h"

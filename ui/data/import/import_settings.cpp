@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_settings.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/parser.h"
 
 #include <QCryptographicHash>
@@ -25,7 +26,7 @@ QString importSettingsKey(const ImportSettings& proposed)
 {
     const DatasetSpec& dataset = proposed.requested.dataset;
     QByteArray source = QByteArray::fromStdString(dataset.path);
-    for (const auto& [name, members] : dataset.import.classes) {
+    for (const auto& [name, members] : dataset.import->classes) {
         source += '\n' + QByteArray::fromStdString(name);
     }
     const QByteArray hash = QCryptographicHash::hash(source, QCryptographicHash::Sha256).toHex();

@@ -88,7 +88,7 @@ TablePreview::TablePreview(ImportSession& session, QWidget* parent)
     m_grid->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
 
     connect(m_headerRow, &QSpinBox::valueChanged, this, [this](int row) {
-        TextFormat format = m_session.requested().dataset.import.text;
+        TextFormat format = m_session.requested().dataset.import->text;
         format.headerRow = row;
         setFormat(format);
     });
@@ -116,7 +116,7 @@ TablePreview::FormatChoice TablePreview::addChoice(const QString& title, std::st
 {
     auto* box = new ChoiceBox(this);
     connect(box, &QComboBox::activated, this, [this, box, option] {
-        TextFormat format = m_session.requested().dataset.import.text;
+        TextFormat format = m_session.requested().dataset.import->text;
         format.*option = box->currentData().toString().toStdString();
         setFormat(format);
     });
@@ -144,7 +144,7 @@ void TablePreview::refresh()
 void TablePreview::showFormat()
 {
     const datasets::Layout& source = m_session.layout();
-    const TextFormat& asked = m_session.requested().dataset.import.text;
+    const TextFormat& asked = m_session.requested().dataset.import->text;
     m_sheet.box->clear();
     for (const std::string& sheet : source.sheets) {
         m_sheet.box->addItem(QString::fromStdString(sheet), QString::fromStdString(sheet));
@@ -228,7 +228,7 @@ void TablePreview::showRole(int index, const datasets::Column& column)
 
 void TablePreview::setFormat(const TextFormat& format)
 {
-    ImportSpec import = m_session.requested().dataset.import;
+    ImportSpec import = *m_session.requested().dataset.import;
     if (format == import.text) {
         return;
     }
@@ -249,7 +249,7 @@ void TablePreview::setFormat(const TextFormat& format)
 
 void TablePreview::setColumnRole(const datasets::Column& column, ColumnRole role)
 {
-    ImportSpec import = m_session.requested().dataset.import;
+    ImportSpec import = *m_session.requested().dataset.import;
     for (const auto& [singleRole, setting] : kSingleColumnRoles) {
         std::string& columnName = import.*setting;
         const bool wasChosen = columnName == column.name;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/manifest.h"
+#include "engine/core/spec/import_spec.h"
 
 #include <QWidget>
 

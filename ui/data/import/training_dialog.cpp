@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/training_dialog.h"
 
-#include "engine/study/proposal/model_decision.h"
+#include "datasets/proposal/model_decision.h"
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/choice_box.h"
@@ -153,7 +154,7 @@ void TrainingDialog::showSizes()
     const Scenario& asked = m_session.requested();
     const ImportSpec suggested = suggestedImageSize(m_session.found()->report, asked.model.backbone);
     const QSize automatic(suggested.width, suggested.height);
-    const QSize chosen(asked.dataset.import.width, asked.dataset.import.height);
+    const QSize chosen(asked.dataset.import->width, asked.dataset.import->height);
     const ImageShape& shape = m_session.found()->data->shape;
     m_size->clear();
     if (chosen == automatic) {
@@ -179,7 +180,7 @@ void TrainingDialog::showMerging()
     const QSignalBlocker blocker(m_merging);
     for (const std::string& found : m_session.found()->report.foundClasses) {
         const int row = m_merging->rowCount();
-        const std::string name = mergedNameOf(found, m_session.requested().dataset.import.classes);
+        const std::string name = mergedNameOf(found, m_session.requested().dataset.import->classes);
         m_merging->insertRow(row);
         m_merging->setItem(row, kFoundClassColumn, new QTableWidgetItem(QString::fromStdString(found)));
         m_merging->setItem(row, kMergedClassColumn, new QTableWidgetItem(QString::fromStdString(name)));
@@ -203,7 +204,7 @@ void TrainingDialog::edit(const std::string& key, const std::string& json)
 
 void TrainingDialog::chooseSize()
 {
-    ImportSpec import = m_session.requested().dataset.import;
+    ImportSpec import = *m_session.requested().dataset.import;
     import.width = m_size->currentData().toSize().width();
     import.height = m_size->currentData().toSize().height();
     m_session.setImport(import);
@@ -226,7 +227,7 @@ void TrainingDialog::mergeClasses()
             merged.push_back({name, {found}});
         }
     }
-    ImportSpec import = m_session.requested().dataset.import;
+    ImportSpec import = *m_session.requested().dataset.import;
     const bool keepsGoodClass = std::ranges::count(merged, import.goodClass, &MergedClasses::value_type::first) > 0;
     if (!keepsGoodClass && import.goodClass != kNone) {
         import.goodClass.clear();

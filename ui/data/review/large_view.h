@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/study/review/review_files.h"
+#include "datasets/review/review_files.h"
 #include "ui/common/background_job.h"
 
 #include <QGraphicsView>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/review/review_list.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/model/table_row.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"

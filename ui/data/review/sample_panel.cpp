@@ -2,6 +2,7 @@
 #include "ui/data/review/sample_panel.h"
 
 #include "datasets/common/label_names.h"
+#include "engine/core/spec/import_spec.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"

@@ -39,9 +39,8 @@ QString suggestedModelFileName(const QString& folder, const Study& study, const 
 Result<void> writeChosenModel(const Study& study, const std::string& folder, const StudyModel& model, bool hasHeatMap,
                               const QString& path)
 {
-    GOSSIP_TRY_ASSIGN(TrainedModel loaded, loadStudyModel(study, folder, model));
-    loaded.outputsHeatMap = hasHeatMap;
-    return writeModel(loaded, QDir::toNativeSeparators(path).toStdString());
+    GOSSIP_TRY_ASSIGN(const TrainedModel loaded, loadStudyModel(study, folder, model));
+    return writeModel(loaded, QDir::toNativeSeparators(path).toStdString(), {.outputsHeatMap = hasHeatMap});
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/study_session.h"
 
-#include "engine/study/review/review.h"
+#include "datasets/review/review.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/runs_folder.h"

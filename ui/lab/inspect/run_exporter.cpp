@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_exporter.h"
 
+#include "datasets/catalog/catalog.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
 #include "engine/report/export/runs_export.h"
@@ -104,7 +105,7 @@ ExportTask makeExportTask(RunExporter::Kind kind, const std::vector<LabRunPtr>& 
         break;
     }
     return [folder, path, language = Language::current().toStdString()]() -> ExportResult {
-        GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(folder));
+        GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(folder, datasets::infoOf));
         GOSSIP_TRY(writeReport(document, path, language));
         return std::vector<LocalizedText>();
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/replica_painter.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/partition.h"
 #include "engine/learning/scores/inspection.h"
@@ -261,7 +262,7 @@ void ReplicaPainter::prepareImageCards(const Dataset& dataset)
                            .image = sampleImage(dataset.test, dataset.shape, sample),
                            .name = classText(classes[std::size_t(label)], classes)});
     }
-    const std::optional<int> goodClass = findGoodClass(classes, m_scenario.dataset.import.goodClass);
+    const std::optional<int> goodClass = findGoodClass(classes, m_scenario.dataset.import->goodClass);
     for (const std::vector<std::uint32_t>& counts : m_counts) {
         m_heldClasses << heldClassesText(counts, classes, goodClass);
     }

@@ -82,7 +82,7 @@ Result<ScenarioDocument> withValuesFrom(const ScenarioDocument& document, const 
 std::vector<ScenarioDocument> dataRecipes()
 {
     std::vector<ScenarioDocument> recipes;
-    for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
+    for (const DatasetInfo& dataset : datasets::catalog()) {
         const std::optional<ScenarioDocument> recipe = builtInRecipe(dataset.id);
         if (dataset.available && recipe) {
             recipes.push_back(*recipe);

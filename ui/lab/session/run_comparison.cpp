@@ -193,7 +193,7 @@ QString RunComparison::dataName(const Scenario& scenario)
     }
     // The label of a built-in dataset ends with a remark in parentheses, which are full-width in Japanese.
     static const QRegularExpression remark(QStringLiteral(R"(\s*[(\x{FF08}].*$)"));
-    return engineText(LocalizedText{datasets::labelOf(scenario.dataset), {}}).remove(remark);
+    return engineText(LocalizedText{datasets::infoOf(scenario.dataset).label, {}}).remove(remark);
 }
 
 }  // namespace gossip::ui

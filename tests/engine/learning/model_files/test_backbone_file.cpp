@@ -63,8 +63,9 @@ private Q_SLOTS:
         QVERIFY(std::filesystem::remove(path("net.safetensors")));
         QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx")));
         const Result<TrainedModel> back = fromOnnx(contentOf(path("model.onnx")), "model.onnx");
-        QVERIFY(back && back->backbone->positions(kImages) == m_model.backbone->positions(kImages));
-        QCOMPARE(back->backbone->checksum, m_model.backbone->checksum);
+        QVERIFY(back &&
+                back->patches()->backbone->positions(kImages) == m_model.patches()->backbone->positions(kImages));
+        QCOMPARE(back->patches()->backbone->checksum, m_model.patches()->backbone->checksum);
 
         const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
         QVERIFY(model->shape() == kImages && !model->isTabular());
@@ -88,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(std::abs(double(found[0] - found[1]) - (logits[0] - logits[1])) < 1e-4);
 
         QVERIFY(!ModelFile::convert(path("model.onnx"), path("head.safetensors")));
-        m_model.whitening.pop_back();
+        std::get<data::PatchGaussian>(m_model.patches()->features).whitening.pop_back();
         QVERIFY(!toOnnx(m_model));
     }
 
@@ -108,12 +109,12 @@ private Q_SLOTS:
         const auto stored = nn::parseSafetensors(contentOf(path("head.safetensors")), "head");
         QVERIFY(stored && stored->tensors.size() == 2);
         QVERIFY(nlohmann::json::parse(stored->metadata.at("backbone")) ==
-                nlohmann::json({{"name", "net.safetensors"}, {"checksum", m_model.backbone->checksum}}));
+                nlohmann::json({{"name", "net.safetensors"}, {"checksum", m_model.patches()->backbone->checksum}}));
     }
 
     void aHeadFindsItsBackboneAndIsExportedWithIt()
     {
-        m_model.backboneSource = path("net.safetensors");
+        m_model.patches()->backboneSource = path("net.safetensors");
         QVERIFY(writeModel(m_model, path("head.onnx")));
         QVERIFY(10 * contentOf(path("head.onnx")).size() < contentOf(path("model.onnx")).size());
         QVERIFY(!std::filesystem::exists(path("head.onnx.json")) && !std::filesystem::exists(path("head.onnx.py")));
@@ -133,7 +134,7 @@ private Q_SLOTS:
 #ifdef __linux__
         QCOMPARE(::mkfifo(path("pipe").c_str(), 0600), 0);
         for (const std::string& source : std::vector<std::string>{path("pipe"), "/dev/zero", "/proc/self/maps", "/"}) {
-            m_model.backboneSource = source;
+            m_model.patches()->backboneSource = source;
             QVERIFY(writeModel(m_model, path("head.onnx")));
             QVERIFY2(refusalOf(path("head.onnx")).contains("cannot read"), source.c_str());
         }
@@ -144,11 +145,11 @@ private Q_SLOTS:
 
     void aHeadMustFitItsBackbone()
     {
-        m_model.backboneSource = path("net.safetensors");
-        m_model.input.channels = 2;
-        m_model.dims = {{3, 2, 1, 1}, {3}};
-        m_model.parameters.resize(9);
-        m_model.mean = m_model.deviation = {1.0F, 1.0F};
+        m_model.patches()->backboneSource = path("net.safetensors");
+        m_model.network.input.channels = 2;
+        m_model.network.dims = {{3, 2, 1, 1}, {3}};
+        m_model.network.parameters.resize(9);
+        m_model.setNetworkScaling({{1.0F, 1.0F}, {1.0F, 1.0F}});
         QVERIFY(writeModel(m_model, path("head.onnx")));
         QVERIFY(!ModelFile::read(path("head.onnx")));
     }
@@ -164,9 +165,9 @@ private Q_SLOTS:
 
     void weightsThatAreNotFiniteAreRefused()
     {
-        Backbone damaged = *m_model.backbone;
+        Backbone damaged = *m_model.patches()->backbone;
         damaged.parameters.front() = std::numeric_limits<float>::infinity();
-        m_model.backbone = std::make_shared<Backbone>(damaged);
+        m_model.patches()->backbone = std::make_shared<Backbone>(damaged);
         QVERIFY(writeModel(m_model, path("model.onnx")));
         QVERIFY(!ModelFile::read(path("model.onnx")));
     }

@@ -29,19 +29,19 @@ namespace {
 TrainedModel smallModel()
 {
     TrainedModel model;
-    model.layers = {{.kind = LayerKind::convolution, .filters = 2, .kernel = 3},
-                    {.kind = LayerKind::relu},
-                    {.kind = LayerKind::maxPool, .kernel = 2, .stride = 2},
-                    {.kind = LayerKind::linear, .units = 2}};
-    model.sampleShape = {1, 8, 6};
-    model.input = {1, 6, 6};
-    model.dims = {{2, 1, 3, 3}, {2}, {2, 8}, {2}};
-    model.parameters.assign(18 + 2 + 16 + 2, 0.25F);
-    model.mean = {128.0F};
-    model.deviation = {64.0F};
+    model.network.layers = {{.kind = LayerKind::convolution, .filters = 2, .kernel = 3},
+                            {.kind = LayerKind::relu},
+                            {.kind = LayerKind::maxPool, .kernel = 2, .stride = 2},
+                            {.kind = LayerKind::linear, .units = 2}};
+    model.input = PixelInput{{1, 8, 6}};
+    model.network.input = {1, 6, 6};
+    model.network.dims = {{2, 1, 3, 3}, {2}, {2, 8}, {2}};
+    model.network.parameters.assign(18 + 2 + 16 + 2, 0.25F);
+    model.setNetworkScaling({{128.0F}, {64.0F}});
     model.classNames = {"good", "bad"};
     model.preprocessing = R"({"kind": "images"})";
-    model.inspection = {"good", 0.25};
+    model.goodClass = "good";
+    model.calibration = Calibration{0.25};
     return model;
 }
 

@@ -37,20 +37,20 @@ void write(const std::string& path, const std::string& bytes)
 TrainedModel linearModel()
 {
     TrainedModel model;
-    model.layers = {{.kind = LayerKind::linear, .units = 3}};
-    model.sampleShape = {2, 9, 6};
-    model.input = {2, 5, 4};
-    model.dims = {{3, 40}, {3}};
-    model.parameters.resize(123);
-    for (std::size_t i = 0; i < model.parameters.size(); ++i) {
-        model.parameters[i] = float(std::sin(double(i * i)));
+    model.network.layers = {{.kind = LayerKind::linear, .units = 3}};
+    model.input = PixelInput{{2, 9, 6}};
+    model.network.input = {2, 5, 4};
+    model.network.dims = {{3, 40}, {3}};
+    model.network.parameters.resize(123);
+    for (std::size_t i = 0; i < model.network.parameters.size(); ++i) {
+        model.network.parameters[i] = float(std::sin(double(i * i)));
     }
-    model.mean = {100.0F, 50.0F};
-    model.deviation = {40.0F, 0.1F};
+    model.setNetworkScaling({{100.0F, 50.0F}, {40.0F, 0.1F}});
     model.classNames = {"good", "きず", "a \"dent\""};
-    model.provenance = R"({"name": "x"})";
+    model.origin.provenance = R"({"name": "x"})";
     model.preprocessing = R"({"kind": "images"})";
-    model.inspection = {"good", 0.1};
+    model.goodClass = "good";
+    model.calibration = Calibration{0.1};
     return model;
 }
 
@@ -144,17 +144,17 @@ void TestModelFile::aModelSurvivesARoundTrip()
     const std::string bytes = bytesOf(model);
     const Result<TrainedModel> back = fromOnnx(bytes, "m.onnx");
     QVERIFY2(bool(back), back ? "" : back.error().str().c_str());
-    QCOMPARE(back->layers, model.layers);
-    QCOMPARE(back->sampleShape, model.sampleShape);
-    QCOMPARE(back->input, model.input);
-    QCOMPARE(back->dims, model.dims);
-    QCOMPARE(back->parameters, model.parameters);
-    QCOMPARE(back->mean, model.mean);
-    QCOMPARE(back->deviation, model.deviation);
+    QCOMPARE(back->network.layers, model.network.layers);
+    QCOMPARE(back->sampleShape(), model.sampleShape());
+    QCOMPARE(back->network.input, model.network.input);
+    QCOMPARE(back->network.dims, model.network.dims);
+    QCOMPARE(back->network.parameters, model.network.parameters);
+    QCOMPARE(back->networkScaling().mean, model.networkScaling().mean);
+    QCOMPARE(back->networkScaling().deviation, model.networkScaling().deviation);
     QCOMPARE(back->classNames, model.classNames);
     QCOMPARE(back->preprocessing, model.preprocessing);
-    QCOMPARE(back->inspection.goodClass, model.inspection.goodClass);
-    QCOMPARE(back->inspection.threshold, model.inspection.threshold);
+    QCOMPARE(back->inspection().goodClass, model.inspection().goodClass);
+    QCOMPARE(back->inspection().threshold, model.inspection().threshold);
     QCOMPARE(bytesOf(*back), bytes);
 }
 
@@ -162,7 +162,7 @@ void TestModelFile::aPartialModelKeepsItsMark()
 {
     TrainedModel model = linearModel();
     const auto whole = *onnxFiles(model, "m.onnx");
-    model.missingSites = {"B", "名古屋"};
+    model.origin.missingSites = {"B", "名古屋"};
     const auto partial = *onnxFiles(model, "m.onnx");
     const auto again = *onnxFiles(*fromOnnx(partial[0].bytes, "m.onnx"), "m.onnx");
     for (std::size_t i = 0; i < partial.size(); ++i) {
@@ -173,8 +173,8 @@ void TestModelFile::aPartialModelKeepsItsMark()
     write(file() + ".source", partial[0].bytes);
     QVERIFY(bool(ModelFile::convert(file() + ".source", file())));
     QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"good", 0.3})));
-    QCOMPARE(read()->missingSites(), model.missingSites);
-    QCOMPARE(description().at("missing_sites").get<std::vector<std::string>>(), model.missingSites);
+    QCOMPARE(read()->missingSites(), model.origin.missingSites);
+    QCOMPARE(description().at("missing_sites").get<std::vector<std::string>>(), model.origin.missingSites);
     QVERIFY(bool(ModelFile::convert(file(), file() + ".safetensors")));
     QVERIFY(contentOf(file() + ".safetensors").contains("missing_sites"));
     for (const char* hostile : {"[]", "[1]", "B", R"(["\u001b[2J"])"}) {
@@ -246,7 +246,8 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
     write(file(), bytesOf(model));
     QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"きず", 0.75})));
     QCOMPARE(read()->inspection().goodClass, std::string("きず"));
-    model.inspection = {"きず", 0.75};
+    model.goodClass = "きず";
+    model.calibration = Calibration{0.75};
     QCOMPARE(contentOf(file()).toStdString(), bytesOf(model));
     QVERIFY(!ModelFile::convert(file() + "x", file()));
 }
@@ -254,8 +255,8 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
 void TestModelFile::highThresholdsAreReadFromTheScore()
 {
     TrainedModel model = linearModel();
-    model.inspection.threshold = 60.5;
-    QCOMPARE(*fromOnnx(bytesOf(model), "m.onnx")->inspection.threshold, 60.5);
+    model.calibration = Calibration{60.5};
+    QCOMPARE(*fromOnnx(bytesOf(model), "m.onnx")->inspection().threshold, 60.5);
     const auto change = [](auto& proto) { entryOf(proto, "inspection") = R"({"good_class":"good","threshold":0.75})"; };
     QVERIFY(!fromOnnx(changed(bytesOf(model), change, true), "m.onnx"));
 }
@@ -291,11 +292,11 @@ void TestModelFile::theDescriptionStatesTheContract()
 void TestModelFile::aTablesDescriptionListsItsColumns()
 {
     TrainedModel model = linearModel();
-    model.isTable = true;
-    model.sampleShape = model.input = {4, 1, 1};
-    model.dims = {{3, 4}, {3}};
-    model.parameters.resize(15);
-    model.mean = model.deviation = {1.0F, 1.0F, 1.0F, 1.0F};
+    model.network.input = {4, 1, 1};
+    model.input = TableInput{4};
+    model.network.dims = {{3, 4}, {3}};
+    model.network.parameters.resize(15);
+    model.setNetworkScaling({{1.0F, 1.0F, 1.0F, 1.0F}, {1.0F, 1.0F, 1.0F, 1.0F}});
     model.preprocessing = R"({"kind": "table",
         "decimal": ",", "header_row": 3,
         "columns": [{"name": "Torque", "usual": 40.1},
@@ -390,7 +391,7 @@ void TestModelFile::foreignOrModifiedModelsAreRefused_data()
     strange("a layer without parameters", "(parameters)",
             [](auto& proto) { proto.mutable_graph()->mutable_initializer()->RemoveLast(); });
     TrainedModel diverged = linearModel();
-    diverged.parameters[7] = std::numeric_limits<float>::quiet_NaN();
+    diverged.network.parameters[7] = std::numeric_limits<float>::quiet_NaN();
     row("diverged", bytesOf(diverged), "diverged during training");
 }
 

@@ -18,20 +18,19 @@ namespace {
 TrainedModel smallModel()
 {
     TrainedModel model;
-    model.layers = {{.kind = LayerKind::convolution, .filters = 2, .kernel = 3, .stride = 1, .padding = 1},
-                    {.kind = LayerKind::relu},
-                    {.kind = LayerKind::averagePool, .kernel = 2, .stride = 0},
-                    {.kind = LayerKind::dropout, .rate = 0.5},
-                    {.kind = LayerKind::linear, .units = 3}};
-    model.sampleShape = {2, 4, 4};
-    model.input = {2, 4, 4};
-    model.dims = {{2, 2, 3, 3}, {2}, {3, 8}, {3}};
-    model.parameters.resize(36 + 2 + 24 + 3);
-    std::iota(model.parameters.begin(), model.parameters.end(), 0.0F);
-    model.mean = {10.0F, 20.0F};
-    model.deviation = {3.0F, 4.0F};
+    model.network.layers = {{.kind = LayerKind::convolution, .filters = 2, .kernel = 3, .stride = 1, .padding = 1},
+                            {.kind = LayerKind::relu},
+                            {.kind = LayerKind::averagePool, .kernel = 2, .stride = 0},
+                            {.kind = LayerKind::dropout, .rate = 0.5},
+                            {.kind = LayerKind::linear, .units = 3}};
+    model.input = PixelInput{{2, 4, 4}};
+    model.network.input = {2, 4, 4};
+    model.network.dims = {{2, 2, 3, 3}, {2}, {3, 8}, {3}};
+    model.network.parameters.resize(36 + 2 + 24 + 3);
+    std::iota(model.network.parameters.begin(), model.network.parameters.end(), 0.0F);
+    model.setNetworkScaling({{10.0F, 20.0F}, {3.0F, 4.0F}});
     model.classNames = {"shirt", "シャツ", "a \"bag\""};
-    model.provenance = R"({"name": "x"})";
+    model.origin.provenance = R"({"name": "x"})";
     return model;
 }
 
@@ -111,7 +110,7 @@ void TestOnnx::graphHoldsScalingLayersAndSoftmaxInOrder()
 void TestOnnx::largerImagesAreCutToTheirCenterFirst()
 {
     TrainedModel model = smallModel();
-    model.sampleShape = {2, 9, 6};
+    std::get<PixelInput>(model.input).shape = {2, 9, 6};
     const auto bytes = toOnnx(model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
     const onnx::ModelProto proto = parsed(*bytes);
@@ -132,7 +131,7 @@ void TestOnnx::largerImagesAreCutToTheirCenterFirst()
     QCOMPARE(constant(1), (Ints{2, 1}));
     QCOMPARE(constant(2), (Ints{6, 5}));
     QCOMPARE(constant(3), (Ints{2, 3}));
-    model.sampleShape = {2, 3, 9};
+    std::get<PixelInput>(model.input).shape = {2, 3, 9};
     QVERIFY(!toOnnx(model));
 }
 
@@ -169,14 +168,12 @@ void TestOnnx::inputLeavesTheNumberOfImagesFree()
 void TestOnnx::aTablesModelTakesRows()
 {
     TrainedModel model;
-    model.layers = {{.kind = LayerKind::flatten}, {.kind = LayerKind::linear, .units = 2}};
-    model.sampleShape = {3, 1, 1};
-    model.isTable = true;
-    model.input = model.sampleShape;
-    model.dims = {{2, 3}, {2}};
-    model.parameters = {1, 2, 3, 4, 5, 6, 7, 8};
-    model.mean = {10.0F, 20.0F, 30.0F};
-    model.deviation = {3.0F, 4.0F, 5.0F};
+    model.network.layers = {{.kind = LayerKind::flatten}, {.kind = LayerKind::linear, .units = 2}};
+    model.input = TableInput{3};
+    model.network.input = model.sampleShape();
+    model.network.dims = {{2, 3}, {2}};
+    model.network.parameters = {1, 2, 3, 4, 5, 6, 7, 8};
+    model.setNetworkScaling({{10.0F, 20.0F, 30.0F}, {3.0F, 4.0F, 5.0F}});
     model.classNames = {"good", "bad"};
     const auto bytes = toOnnx(model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
@@ -205,7 +202,7 @@ void TestOnnx::parametersAreStoredUnderTheirLayersUnchanged()
             stored.insert(stored.end(), tensor.float_data().begin(), tensor.float_data().end());
         }
     }
-    QCOMPARE(stored, model.parameters);
+    QCOMPARE(stored, model.network.parameters);
     QCOMPARE(names.join(' '),
              QString("pixel_mean pixel_deviation layer0.weight layer0.bias layer4.weight layer4.bias"));
     QCOMPARE(proto.graph().initializer(0).dims_size(), 4);
@@ -223,7 +220,7 @@ void TestOnnx::metadataReadsBackWithAnyClassName()
 void TestOnnx::explicitFlattenIsNotDoubled()
 {
     TrainedModel model = smallModel();
-    model.layers.insert(model.layers.begin() + 4, {.kind = LayerKind::flatten});
+    model.network.layers.insert(model.network.layers.begin() + 4, {.kind = LayerKind::flatten});
     const auto bytes = toOnnx(model);
     QVERIFY(bytes);
     const onnx::ModelProto proto = parsed(*bytes);
@@ -251,29 +248,29 @@ void TestOnnx::parametersThatDoNotFitAreRefused()
     TrainedModel model = smallModel();
     switch (defect) {
     case 0:
-        model.parameters.pop_back();
+        model.network.parameters.pop_back();
         break;
     case 1:
-        model.parameters.push_back(0.0F);
+        model.network.parameters.push_back(0.0F);
         break;
     case 2:
-        model.dims.pop_back();
+        model.network.dims.pop_back();
         break;
     case 3:
-        model.dims[0] = {2, 2, 5, 5};
+        model.network.dims[0] = {2, 2, 5, 5};
         break;
     case 4:
-        model.dims[2] = {3, 9};
-        model.parameters.resize(model.parameters.size() + 3);
+        model.network.dims[2] = {3, 9};
+        model.network.parameters.resize(model.network.parameters.size() + 3);
         break;
     case 5:
         model.classNames.push_back("fourth");
         break;
     case 6:
-        model.mean.pop_back();
+        std::get<PixelInput>(model.input).scaling.mean.pop_back();
         break;
     case 7:
-        model.layers[2].kernel = 7;
+        model.network.layers[2].kernel = 7;
         break;
     default:
         QFAIL("unknown defect");

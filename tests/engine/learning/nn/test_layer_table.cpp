@@ -57,7 +57,7 @@ void TestLayerTable::everyKindSurvivesAScenario()
         scenario.model = {"", layersWith(descriptor)};
         const Result<Scenario> read = parseScenario(toJson(scenario));
         QVERIFY2(read, descriptor.name);
-        QVERIFY2(read->model.layers == scenario.model.layers, descriptor.name);
+        QVERIFY2(read->model.network.layers == scenario.model.network.layers, descriptor.name);
     }
 }
 
@@ -69,22 +69,24 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
             continue;  // They cannot follow other layers. The tests of the study export both.
         }
         TrainedModel model;
-        model.layers = layersWith(descriptor);
-        model.sampleShape = model.input = kInput;
-        model.mean = model.deviation = {1.0F, 2.0F};
+        model.network.layers = layersWith(descriptor);
+        model.network.input = kInput;
+        model.input = PixelInput{kInput};
+        model.setNetworkScaling({{1.0F, 2.0F}, {1.0F, 2.0F}});
         model.classNames = {"good", "bad"};
-        const auto net = nn::Net::compile({.layers = model.layers, .input = kInput, .batch = 1, .inferenceBatch = 1});
+        const auto net =
+            nn::Net::compile({.layers = model.network.layers, .input = kInput, .batch = 1, .inferenceBatch = 1});
         QVERIFY2(net, descriptor.name);
         for (const nn::ParameterView& view : (*net)->parameters()) {
-            model.dims.push_back(view.dims);
+            model.network.dims.push_back(view.dims);
         }
-        model.parameters.assign((*net)->parameterCount(), 0.5F);
+        model.network.parameters.assign((*net)->parameterCount(), 0.5F);
         const Result<std::string> bytes = toOnnx(model);
         QVERIFY2(bytes, descriptor.name);
         const auto read = fromOnnx(*bytes, "model.onnx");
         QVERIFY2(read, descriptor.name);
-        QVERIFY2(read->layers == model.layers, descriptor.name);
-        QCOMPARE(read->parameters, model.parameters);
+        QVERIFY2(read->network.layers == model.network.layers, descriptor.name);
+        QCOMPARE(read->network.parameters, model.network.parameters);
     }
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "engine/report/export/run_export.h"
 #include "engine/report/report.h"
 #include "engine/report/sites_result.h"
@@ -147,7 +148,7 @@ private Q_SLOTS:
         const std::string folder = dir.filePath("run").toStdString();
         writeObserverFolder(folder);
         writeClusterResult(threeSites(), folder);
-        const report::Document document = *report::buildReport(folder);
+        const report::Document document = *report::buildReport(folder, datasets::infoOf);
         QVERIFY(joined(warningsOf(document)).startsWith("Partial model"));
         QCOMPARE(firstBlock<report::Table>(document.blocks)->rows.size(), 3U);
 
@@ -160,7 +161,7 @@ private Q_SLOTS:
         QVERIFY(joined(*exportFolder(folder, dir.filePath("m.onnx").toStdString())).startsWith("Partial model"));
 
         writeTestFile(folder + "/sites.json", "{");
-        QVERIFY(joined(warningsOf(*report::buildReport(folder))).contains("sites.json is damaged"));
+        QVERIFY(joined(warningsOf(*report::buildReport(folder, datasets::infoOf))).contains("sites.json is damaged"));
     }
 };
 

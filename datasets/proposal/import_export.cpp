@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/study/proposal/import_export.h"
+#include "datasets/proposal/import_export.h"
 
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"

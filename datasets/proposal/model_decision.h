@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/import/import.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/scenario.h"
 
 #include <string>
@@ -24,8 +25,6 @@ ImportSpec suggestedImageSize(const datasets::ImportReport& report, const std::s
 /// has chosen is kept.
 /// \param report  The result of inspecting \p asked.
 Scenario requestModel(Scenario asked, const datasets::ImportReport& report, const std::string& backbone);
-
-bool isBackboneInstalled(const std::string& backbone);
 
 /// Chooses \p backbone if it is installed and the data are a user's images. It trains nothing and returns at once.
 ModelDecision decideModel(const datasets::ImportReport& report, const std::string& backbone);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/study/predicted_samples.h"
 
 namespace gossip {

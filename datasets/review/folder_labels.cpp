@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/study/review/folder_labels.h"
+#include "datasets/review/folder_labels.h"
 
 #include "datasets/common/label_names.h"
 #include "datasets/folders/name_rules.h"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # cmake -DROOT=<source tree> -DBUILD=<build folder> -DCOMPILER=<C++ compiler> -P test_examples.cmake
-# Installs the component development, builds engine/examples against it, and checks what the programs print.
+# Installs the component development, builds app/examples against it, and checks what the programs print.
 cmake_minimum_required(VERSION 3.22)
 
 set(scratch ${BUILD}/tests/examples)
@@ -40,7 +40,7 @@ foreach(header IN LISTS headers)
     endforeach()
 endforeach()
 
-run(${CMAKE_COMMAND} -S ${ROOT}/engine/examples -B ${scratch}/build -G Ninja -DCMAKE_PREFIX_PATH=${prefix}
+run(${CMAKE_COMMAND} -S ${ROOT}/app/examples -B ${scratch}/build -G Ninja -DCMAKE_PREFIX_PATH=${prefix}
     -DCMAKE_CXX_COMPILER=${COMPILER} "-DCMAKE_CXX_FLAGS=-Wall -Wextra -Werror")
 run(${CMAKE_COMMAND} --build ${scratch}/build)
 

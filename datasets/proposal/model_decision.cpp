@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/study/proposal/model_decision.h"
+#include "datasets/proposal/model_decision.h"
 
 #include "datasets/import/proposal.h"
 #include "engine/learning/backbone/pretrained.h"
@@ -28,13 +28,13 @@ ImportSpec suggestedImageSize(const datasets::ImportReport& report, const std::s
         return {};
     }
     Scenario open = report.proposal;
-    open.dataset.import = {};
-    return datasets::proposeWithBackbone(std::move(open), report).dataset.import;
+    *open.dataset.import = {};
+    return *datasets::proposeWithBackbone(std::move(open), report).dataset.import;
 }
 
 Scenario requestModel(Scenario asked, const datasets::ImportReport& report, const std::string& backbone)
 {
-    ImportSpec& import = asked.dataset.import;
+    ImportSpec& import = *asked.dataset.import;
     // The scenario does not record which values the user has chosen. One that equals the suggestion for the old
     // backbone counts as not chosen, and follows the new backbone.
     const ImportSpec before = suggestedImageSize(report, asked.model.backbone);
@@ -49,14 +49,6 @@ Scenario requestModel(Scenario asked, const datasets::ImportReport& report, cons
     }
     asked.model.backbone = backbone;
     return asked;
-}
-
-bool isBackboneInstalled(const std::string& backbone)
-{
-    const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
-    const std::string path = pretrained != nullptr ? installedPath(*pretrained) : backbone;
-    std::error_code unreadable;
-    return std::filesystem::exists(path, unreadable);
 }
 
 ModelDecision decideModel(const datasets::ImportReport& report, const std::string& backbone)

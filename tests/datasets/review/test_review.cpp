@@ -2,10 +2,11 @@
 // Tests corrections from the review of a study to its repetition, on small images and tables.
 // Labels: threads
 #include "datasets/catalog/catalog.h"
+#include "datasets/proposal/inspect.h"
+#include "datasets/review/folder_labels.h"
+#include "datasets/review/review_files.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/report/study/study_page.h"
-#include "engine/study/proposal/inspect.h"
-#include "engine/study/review/folder_labels.h"
-#include "engine/study/review/review_files.h"
 #include "engine/study/study_driver.h"
 #include "tests/datasets/support/user_files.h"
 
@@ -114,13 +115,13 @@ class TestReview : public QObject {
         user_files::write(m_root->filePath("data"), files);
         Scenario requested;
         requested.dataset.path = path("data" + source);
-        requested.dataset.import = import;
+        *requested.dataset.import = import;
         if (!source.endsWith(".csv")) {
             requested.dataset.split.keepSimilarTogether = Answer::no;
         }
         Scenario scenario = orAbort(inspectDataset(requested)).report.proposal;
         if (!source.endsWith(".csv")) {
-            scenario.dataset.import.height = scenario.dataset.import.width = 4;
+            scenario.dataset.import->height = scenario.dataset.import->width = 4;
             scenario.model.id = "softmax";
         }
         scenario.training.augment = {};
@@ -145,7 +146,7 @@ class TestReview : public QObject {
         std::map<std::string, std::string> labels;
         for (const LabeledSamples* split : {&data->train, &data->test}) {
             for (std::size_t i = 0; i < split->count(); ++i) {
-                labels[split->names[i]] = data->classNames[split->labels[i]];
+                labels[split->origins[i].name] = data->classNames[split->labels[i]];
             }
         }
         if (warnings != nullptr) {
@@ -280,8 +281,8 @@ private Q_SLOTS:
     void onlyFoldersThatNameAClassGiveALabel()
     {
         KnownLabels known{{"good", "crack", "NG"}, "good", {"Osaka"}, {}};
-        known.import.classes = {{"crack", {"crack", "split"}}};
-        known.import.classPattern = "^([a-z]+)_";
+        known.import->classes = {{"crack", {"crack", "split"}}};
+        known.import->classPattern = "^([a-z]+)_";
         struct Case {
             const char* source;
             const char* name;
@@ -374,8 +375,8 @@ private Q_SLOTS:
     {
         Review review = study(twoSites());
         QVERIFY(relabel(review, "A/good/1.pgm", "crack"));
-        m_study.scenario.dataset.import.classes = {{"OK", {"good"}}, {"NG", {"crack"}}};
-        m_study.scenario.dataset.import.goodClass = "OK";
+        m_study.scenario.dataset.import->classes = {{"OK", {"good"}}, {"NG", {"crack"}}};
+        m_study.scenario.dataset.import->goodClass = "OK";
         const auto labels = importedLabels();
         QCOMPARE(labels.at("A/good/1.pgm") + labels.at("A/crack/1.pgm"), "NGNG");
     }

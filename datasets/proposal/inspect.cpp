@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/study/proposal/inspect.h"
+#include "datasets/proposal/inspect.h"
 
 #include "datasets/catalog/catalog.h"
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
+#include "datasets/proposal/model_decision.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/parser.h"
-#include "engine/study/proposal/model_decision.h"
 
 #include <memory>
 #include <utility>
@@ -93,7 +94,7 @@ Result<void> refuseUnusedImportSettings(const DatasetSpec& spec, const datasets:
     }
     Scenario scenario;
     scenario.dataset = spec;
-    scenario.dataset.import.goodClass.clear();  // It applies to all data.
+    scenario.dataset.import->goodClass.clear();  // It applies to all data.
     for (ImportSettingGroup& settings : importSettingGroupsFor(loaded, source)) {
         if (!settings.areUnused) {
             continue;
@@ -110,7 +111,7 @@ Result<void> refuseUnusedImportSettings(const DatasetSpec& spec, const datasets:
             }
         }
     }
-    if (spec.import.filesAreSites == Answer::yes && loaded.report.sites.empty()) {
+    if (spec.import->filesAreSites == Answer::yes && loaded.report.sites.empty()) {
         const LocalizedText reason{GOSSIP_TEXT("It needs several tables with different names."), {}};
         return Error{UnusedSetting{"dataset.import.files_are_sites", reason}.text()};
     }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/study/review/review.h"
+#include "datasets/review/review.h"
 
+#include "datasets/review/folder_labels.h"
 #include "engine/core/platform/atomic_file.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/study/review/folder_labels.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -343,7 +344,7 @@ Result<void> Review::undo()
 Result<std::size_t> Review::addNew(PredictedSamples added)
 {
     if (!m_data.isTable) {
-        KnownLabels known{classes(), goodClassOf(m_data), {}, m_dataset.import};
+        KnownLabels known{classes(), goodClassOf(m_data), {}, *m_dataset.import};
         std::ranges::transform(m_data.sites, std::back_inserter(known.sites), &SiteCounts::name);
         labelByFolders(added.samples, known);
     }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/study/review/review_files.h"
+#include "datasets/review/review_files.h"
 
 #include "datasets/images/image_sample.h"
 #include "datasets/inference/predictor.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/feature_cache.h"
 
 #include <algorithm>
@@ -79,8 +80,8 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
     GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(std::move(loaded)));
     // The images may join a repeated study, which then finds their features in the cache.
     std::unique_ptr<FeatureCache> features;
-    if (const BackbonePtr& backbone = compiled->description().backbone) {
-        features = std::make_unique<FeatureCache>(backbone, compiled->shape());
+    if (const PatchInput* patches = compiled->description().patches()) {
+        features = std::make_unique<FeatureCache>(patches->backbone, compiled->shape());
     }
     datasets::Predictor predictor(compiled, compiled->inspection(), features.get());
     std::vector<std::string> sources;  // For each file, the one of the batch's paths that holds it.

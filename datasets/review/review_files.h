@@ -2,7 +2,7 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
-#include "engine/study/review/review.h"
+#include "datasets/review/review.h"
 #include "engine/study/study_model.h"
 
 #include <future>

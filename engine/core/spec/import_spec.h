@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/dataset_spec.h"
+#include "engine/core/spec/enum_names.h"
+
+#include <array>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The section `dataset.import` of a scenario. Only the code that reads its options includes this header.
+namespace gossip {
+
+enum class ImportColor { automatic, gray, rgb };
+/// How an image gets the aspect ratio of the samples: by adding a border, by distortion or by cutting off its edges.
+enum class ImportFit { pad, stretch, cut };
+enum class ImportRange { automatic, full };
+enum class MissingValues { fill, drop };
+/// What the folders at one depth stand for. `label` is the class; the images of a `part` stay in one split.
+enum class FolderRole { site, split, label, part, ignore };
+
+/// Class names, each with the names of the source classes that are merged into it.
+using MergedClasses = std::vector<std::pair<std::string, std::vector<std::string>>>;
+
+/// How to parse a table or an image list. With "auto", the setting is proposed from the file.
+struct TextFormat {
+    std::string encoding = "auto";   ///< "UTF-8" or "CP932".
+    std::string separator = "auto";  ///< The cell separator: ",", ";" or "tab".
+    std::string decimal = "auto";    ///< The decimal sign: "." or ",".
+    int headerRow = 1;               ///< The row that names the columns, counted from 1. Rows above it are skipped.
+    std::string sheet = {};          ///< The sheet of a workbook; if empty, it is the first one.
+
+    bool operator==(const TextFormat&) const = default;
+};
+
+/// As a column, a pattern, the image list or the good class of an ImportSpec, this says that there is none, while an
+/// empty text leaves it open. As the label of a sample in a review or a correction, it means "leave the sample out".
+inline constexpr const char* kNone = "(none)";
+
+inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
+/// In a list of ImportSpec::categories, this stands for all values that are not listed.
+inline constexpr const char* kOtherCategories = "*";
+
+/// A rectangle of an upright image, in fractions of its width and height, so that it fits images of any size.
+struct ImageArea {
+    double left = 0.0;
+    double top = 0.0;
+    double right = 1.0;
+    double bottom = 1.0;
+
+    bool operator==(const ImageArea&) const = default;
+    [[nodiscard]] bool isWhole() const { return *this == ImageArea(); }
+    /// Returns true if the rectangle lies within the image and is not empty.
+    [[nodiscard]] bool isValid() const
+    {
+        return 0.0 <= left && left < right && right <= 1.0 && 0.0 <= top && top < bottom && bottom <= 1.0;
+    }
+};
+
+/// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
+///
+/// A setting that is left open is "proposed": the import derives it from the data. A "part" is one inspected piece. It
+/// may have several samples, such as images from different sides (its "views"), which all stay in one split.
+struct ImportSpec {
+    int height = 0;  ///< Sample height in pixels. If height and width are 0, the size is derived from the data.
+    int width = 0;
+    ImportColor color = ImportColor::automatic;
+    ImageArea crop;                  ///< The part of each image that is used. It is cut out before scaling.
+    ImportFit fit = ImportFit::pad;  ///< How images with a different aspect ratio are fitted.
+    /// With `automatic`, 10- and 12-bit data in 16-bit files are scaled by the range that the whole dataset uses.
+    ImportRange range = ImportRange::automatic;
+    /// If not empty, the two pixel values that become black and white in images of more than 8 bits. It takes
+    /// precedence over `range`.
+    std::vector<double> pixelRange;
+    /// The role of each folder level, from the outermost. If empty, the roles are proposed from the names.
+    std::vector<FolderRole> levels;
+    /// Regular expressions for file names, whose single capture group yields the class or the part. They may be empty.
+    std::string classPattern;
+    std::string partPattern;
+    /// A regular expression that finds the view in the path of an image. Images whose paths differ only in its last
+    /// match are views of one part. If it is empty, it is proposed. With kNone, every image is a part of its own.
+    std::string viewPattern;
+    Answer skipMasks = Answer::unanswered;      ///< Whether the files that are named like masks are left out.
+    Answer filesAreSites = Answer::unanswered;  ///< For several tables: whether each file is one site.
+    std::string list;  ///< The CSV list of the images, relative to the source. It may be empty or kNone.
+    /// The columns of a list or table that have a role. An empty name is proposed, and kNone means that there is none.
+    std::string fileColumn;
+    std::string labelColumn;
+    std::string siteColumn;
+    std::string partColumn;
+    std::string splitColumn;
+    std::string productColumn;  ///< For tables: the column that names the type of each part, such as "M6" or "M8".
+    std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
+    /// Table columns that the user has confirmed as legitimate features, although they look like a leak or an ID.
+    std::vector<std::string> confirmed;
+    /// The table columns that are used as features, in this order. If empty, they are detected. With them, the encoding
+    /// of a table does not depend on the layout and the text format of its file.
+    std::vector<std::string> columns;
+    /// The categories of text columns, by column name. A column that is not listed gets those that occur in it. The
+    /// first category replaces empty cells. Other values are refused unless the list includes kOtherCategories.
+    std::vector<std::pair<std::string, std::vector<std::string>>> categories;
+    /// The numbers that replace missing cells, by column name. A column that is not listed gets its median.
+    std::map<std::string, double> fill;
+    MissingValues missing = MissingValues::fill;
+    TextFormat text;
+    /// Merges source classes and drops those not listed. If empty, all classes are kept unchanged.
+    MergedClasses classes;
+    std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
+    std::string goodClass;             ///< The defect-free class or kNone. If empty, it is proposed from the names.
+    std::string corrections;           ///< The path of a list of corrected labels; see datasets::Corrections.
+};
+
+template <>
+struct EnumNames<ImportColor> {
+    static constexpr std::array<std::pair<ImportColor, const char*>, 3> kAll{
+        {{ImportColor::automatic, "auto"}, {ImportColor::gray, "gray"}, {ImportColor::rgb, "rgb"}}};
+};
+
+template <>
+struct EnumNames<ImportFit> {
+    static constexpr std::array<std::pair<ImportFit, const char*>, 3> kAll{
+        {{ImportFit::pad, "pad"}, {ImportFit::stretch, "stretch"}, {ImportFit::cut, "cut"}}};
+};
+
+template <>
+struct EnumNames<ImportRange> {
+    static constexpr std::array<std::pair<ImportRange, const char*>, 2> kAll{
+        {{ImportRange::automatic, "auto"}, {ImportRange::full, "full"}}};
+};
+
+template <>
+struct EnumNames<MissingValues> {
+    static constexpr std::array<std::pair<MissingValues, const char*>, 2> kAll{
+        {{MissingValues::fill, "fill"}, {MissingValues::drop, "drop"}}};
+};
+
+template <>
+struct EnumNames<FolderRole> {
+    static constexpr std::array<std::pair<FolderRole, const char*>, 5> kAll{{{FolderRole::site, "site"},
+                                                                             {FolderRole::split, "split"},
+                                                                             {FolderRole::label, "class"},
+                                                                             {FolderRole::part, "part"},
+                                                                             {FolderRole::ignore, "ignore"}}};
+};
+
+}  // namespace gossip
