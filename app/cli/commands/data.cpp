@@ -11,7 +11,6 @@
 #include "engine/core/json/json_document.h"
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/files.h"
-#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/scenario/model_label.h"
@@ -179,7 +178,7 @@ std::string proposedTrainingText(const Scenario& proposal)
 std::string proposalText(const UserData& user, const DataArguments& arguments)
 {
     const ImportReport& report = user.import.report;
-    const Dataset& data = user.import.data;
+    const Dataset& data = *user.import.data;
     const std::string shape = sampleShapeText(report.layout.kind, data.shape);
     std::string text = wrapWithPrefix("Proposal  ", shape + ", " + proposedTrainingText(report.proposal));
     if (const std::string reason = decisionText(user.decision); !reason.empty()) {

@@ -39,7 +39,7 @@ QString ReviewListModel::nameOf(std::size_t sample) const
     const PredictedSample& predicted = m_review->sample(sample);
     if (!m_images) {
         // rowText() takes a split, so the name is wrapped in one.
-        return rowText({.pixels = {}, .labels = {}, .names = {predicted.name}}, 0);
+        return rowText({.pixels = {}, .labels = {}, .origins = {{predicted.name}}}, 0);
     }
     // Only an image that was added in the review has a source of its own.
     if (predicted.source.empty()) {
