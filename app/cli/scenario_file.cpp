@@ -15,6 +15,9 @@
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/lessons/lesson_catalog.h"
 #include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/study_fold.h"
+#include "engine/study/study_folder.h"
 
 #include <cerrno>
 #include <filesystem>
@@ -145,6 +148,14 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     if (namesLesson(path.parent_path().string())) {
         return readLessonStep(path.parent_path().string(), path.filename().string());
     }
+    if (isStudyFolder(nameOrPath)) {
+        GOSSIP_TRY_ASSIGN(const Study study, readStudy(nameOrPath));
+        const std::optional<Scenario> fold = firstFoldScenario(study);
+        if (!fold) {
+            return error("Only a study that ran on one PC and has defects can be replayed");
+        }
+        return toJson(*fold);
+    }
     if (fs::is_directory(status)) {
         return error("%1 is a folder; give a scenario file (JSON), such as the scenario.json in a run folder",
                      {nameOrPath});
@@ -215,7 +226,7 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, WarningOutput 
     const datasets::LoadProgress progress = progressOf("Loading the dataset");
     Result<DatasetPtr> data = loadDatasetOf(scenario.dataset, warnings, progress, status);
     if (data) {
-        data = datasets::withFeatures(*data, scenario.model, progressOf("Computing features"));
+        data = datasets::prepareForRun(*data, scenario, progressOf("Computing features"));
     }
     status.clear();
     return data;

@@ -16,6 +16,7 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/backbone.h"
+#include "engine/study/study_fold.h"
 
 #include <algorithm>
 #include <array>
@@ -356,8 +357,11 @@ Result<Dataset> loadBuiltInOrStandard(const DatasetSpec& spec, const LoadProgres
     return loadStandardFormat(spec, progress);
 }
 
-Result<LoadedData> loadAnyDataset(const DatasetSpec& spec, UserSource& source, const LoadProgress& progress)
+Result<LoadedData> loadAnyDataset(DatasetSpec spec, UserSource& source, const LoadProgress& progress)
 {
+    if (spec.split.fold > 0) {
+        spec.split.validationShare = 0.0;  // The fold holds out its own, from the samples that it trains on.
+    }
     if (std::error_code unreadable; !spec.path.empty() && !fs::exists(spec.path, unreadable)) {
         return error(GOSSIP_TEXT("dataset.path: there is no folder or file %1"), {spec.path});
     }
@@ -479,12 +483,21 @@ try {
     return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
 }
 
+Result<DatasetPtr> prepareForRun(const DatasetPtr& dataset, const Scenario& scenario, const LoadProgress& progress)
+{
+    GOSSIP_TRY_ASSIGN(const DatasetPtr all, withFeatures(dataset, scenario.model, progress));
+    if (scenario.dataset.split.fold == 0) {
+        return all;
+    }
+    return study::foldDataset(scenario, all, [&progress] { return !progress || progress(1.0); });
+}
+
 Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress)
 {
     // Computing the features takes much longer than loading the images.
     const double loadingShare = scenario.model.backbone.empty() ? 1.0 : 0.1;
     GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, load(scenario.dataset, progressSubrange(progress, 0.0, loadingShare)));
-    return withFeatures(dataset, scenario.model, progressSubrange(progress, loadingShare, 1.0));
+    return prepareForRun(dataset, scenario, progressSubrange(progress, loadingShare, 1.0));
 }
 
 }  // namespace gossip::datasets

@@ -38,7 +38,12 @@ Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress = 
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> withFeatures(const DatasetPtr& dataset, const ModelSpec& model, const LoadProgress& progress = {});
 
-/// Loads everything that training \p scenario needs: its dataset and, with `model.backbone`, the features.
+/// Returns withFeatures() or, with `dataset.split.fold`, that fold of them.
+/// Threading: blocks, so do not call it on the GUI thread.
+Result<DatasetPtr> prepareForRun(const DatasetPtr& dataset, const Scenario& scenario,
+                                 const LoadProgress& progress = {});
+
+/// Loads everything that training \p scenario needs, by load() and prepareForRun().
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress = {});
 

@@ -3,6 +3,7 @@
 
 #include "engine/compare/comparison.h"
 #include "engine/core/mutex.h"
+#include "engine/scenario/fields.h"
 #include "engine/scenario/parser.h"
 
 #include <string>
@@ -35,7 +36,14 @@ public:
     /// Returns the settings that decide what is loaded for \p scenario.
     static std::string keyOf(const Scenario& scenario)
     {
-        return std::to_string(int(scenario.workload)) + keyOf(scenario.dataset) + scenario.model.backbone;
+        std::string key = std::to_string(int(scenario.workload)) + keyOf(scenario.dataset) + scenario.model.backbone;
+        if (scenario.dataset.split.fold > 0) {  // Each site has folds of its own.
+            for (const auto& [site, workers] : scenario.workers.groups) {
+                key += '\n' + site;
+            }
+            key += fieldValue(scenario, "dataset.partition.classes");
+        }
+        return key;
     }
     /// The key omits the partition and the label noise, which each run applies by itself.
     static std::string keyOf(const DatasetSpec& dataset)

@@ -133,19 +133,19 @@ void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetric
     const InspectionErrors errors = inspectionErrorsOf(scenario, summary);
     add(GOSSIP_TEXT("Missed defects"), errors.misses);
     add(GOSSIP_TEXT("False alarms"), errors.falseAlarms);
-    if (!metrics.errors.empty()) {
+    if (!metrics.errors.empty() && scenario.evaluation.metric != Metric::detectionRate) {
         metrics.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms follow from the confusion matrix of the "
                                              "exported model. To choose a threshold, make a study."),
                                  {}});
     }
 }
 
-/// Returns the note on the data sent: the upload that came before it, or its ratio to the traffic of all-reduce. The
-/// note is empty if neither applies.
+/// Returns the note on the data sent: the part that came before the training, or its ratio to the traffic of
+/// all-reduce. The note is empty if neither applies.
 LocalizedText dataSentNote(const Scenario& scenario, const Summary& summary)
 {
     if (summary.dataUpload.bytes > 0) {
-        return {GOSSIP_TEXT("after an upload of %1"), {formatBytes(double(summary.dataUpload.bytes))}};
+        return {GOSSIP_TEXT("%1 of it before the training"), {formatBytes(double(summary.dataUpload.bytes))}};
     }
     const MetricsRow& last = summary.final.metrics;
     const double modelBytes = double(sizeof(float) * summary.modelParameters);
@@ -170,21 +170,11 @@ LocalizedText dataSentNote(const Scenario& scenario, const Summary& summary)
     return {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"), {ratio}};
 }
 
-/// Adds a transfer before or after the training, unless it is empty.
-void addExtraTransfer(const char* name, const Transfer& transfer, RankedMetrics& metrics)
-{
-    if (transfer.bytes > 0) {
-        const LocalizedText note{GOSSIP_TEXT("%1 s; calculated, in addition to the data sent"),
-                                 {formatSeconds(transfer.seconds)}};
-        metrics.details.push_back(namedValue(name, localizedBytes(double(transfer.bytes)), note));
-    }
-}
-
 void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
 {
     const MetricsRow& last = summary.final.metrics;
-    metrics.key.push_back(
-        namedValue(GOSSIP_TEXT("Data sent"), localizedBytes(double(last.bytesSent)), dataSentNote(scenario, summary)));
+    metrics.key.push_back(namedValue(GOSSIP_TEXT("Data sent"), localizedBytes(double(summary.totalBytes())),
+                                     dataSentNote(scenario, summary)));
     if (summary.monitoringBytes) {
         metrics.key.push_back(namedValue(GOSSIP_TEXT("Monitoring"), localizedBytes(double(*summary.monitoringBytes)),
                                          {GOSSIP_TEXT("for the charts, in addition to the data sent"), {}}));
@@ -195,10 +185,16 @@ void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetri
         metrics.details.push_back(
             namedValue(GOSSIP_TEXT("Messages delivered"), countOutOf({last.messagesDelivered, last.messagesSent})));
     }
-    if (isCentralized(scenario.protocol)) {
-        addExtraTransfer(GOSSIP_TEXT("Data upload"), summary.dataUpload, metrics);
-    } else {
-        addExtraTransfer(GOSSIP_TEXT("Final averaging"), summary.finalAveraging, metrics);
+    if (summary.dataUpload.seconds > 0.0) {
+        metrics.details.push_back(namedValue(GOSSIP_TEXT("Sending before the training"),
+                                             {GOSSIP_TEXT("%1 s"), {formatSeconds(summary.dataUpload.seconds)}},
+                                             {GOSSIP_TEXT("calculated"), {}}));
+    }
+    if (const Transfer& averaging = summary.finalAveraging; averaging.bytes > 0) {
+        const LocalizedText note{GOSSIP_TEXT("%1 s; calculated, in addition to the data sent"),
+                                 {formatSeconds(averaging.seconds)}};
+        metrics.details.push_back(
+            namedValue(GOSSIP_TEXT("Final averaging"), localizedBytes(double(averaging.bytes)), note));
     }
 }
 
@@ -275,6 +271,17 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
     if (!score) {
         return {GOSSIP_TEXT("The run has no test result."), {}};
     }
+    const std::optional<Proportion> misses = inspectionErrorsOf(scenario, summary).misses;
+    if (score->metric == Metric::detectionRate && misses) {
+        const LocalizedText counted{GOSSIP_TEXT("Set to %1 false alarms, the exported model misses %2 of %3 defects."),
+                                    {formatCompactPercent(scenario.evaluation.falseAlarmRate),
+                                     formatCount(misses->count), formatCount(misses->total)}};
+        if (effectiveWorkerCount(scenario) == 1) {
+            return counted;
+        }
+        return {GOSSIP_TEXT("%1 The workers’ own models find %2 of them on average."),
+                {counted, formatPercent(score->value)}};
+    }
     return {finalScoreSentence(scenario),
             {translatable(metricName(score->metric)), formatPercent(score->value),
              formatPercent(score->lowest.value_or(score->value))}};
@@ -286,6 +293,9 @@ std::vector<LocalizedText> runNotes(const Scenario& scenario, const Summary& sum
     for (const RunWarning warning : summary.warnings) {
         notes.push_back(describeWarning(warning, scenario, summary));
     }
+    if (const std::optional<LocalizedText> note = studyFoldNote(scenario)) {
+        notes.push_back(*note);
+    }
     addCaveats(scenario, summary, notes);
     if (!data) {
         return notes;
@@ -294,6 +304,17 @@ std::vector<LocalizedText> runNotes(const Scenario& scenario, const Summary& sum
         notes.push_back(*warning);
     }
     return notes;
+}
+
+std::optional<LocalizedText> studyFoldNote(const Scenario& scenario)
+{
+    if (scenario.workload != Workload::training || scenario.dataset.split.fold == 0) {
+        return std::nullopt;
+    }
+    return LocalizedText{
+        GOSSIP_TEXT("This is fold %1 of the study. It has the study’s model, but only that fold’s test samples and a "
+                    "threshold from these, whereas the study’s page counts all folds."),
+        {std::to_string(scenario.dataset.split.fold)}};
 }
 
 std::optional<LocalizedText> partitionWarning(const Scenario& scenario, const Dataset& data)

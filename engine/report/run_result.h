@@ -24,6 +24,9 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary);
 /// \param data  If given, the notes end with partitionWarning().
 std::vector<LocalizedText> runNotes(const Scenario& scenario, const Summary& summary, const DatasetPtr& data = {});
 
+/// Says how a run with `dataset.split.fold` relates to its study. It is one of runNotes().
+std::optional<LocalizedText> studyFoldNote(const Scenario& scenario);
+
 /// Returns the one of runNotes() that is known before the run: that workers with very few samples outweigh the others.
 std::optional<LocalizedText> partitionWarning(const Scenario& scenario, const Dataset& data);
 

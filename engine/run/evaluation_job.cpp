@@ -30,6 +30,9 @@ std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& opti
     if (options.probabilities) {
         score.probabilities.resize(order.size() * std::size_t(m_net->classes()));
     }
+    if (m_data->detection) {
+        score.logits.resize(order.size() * std::size_t(m_net->classes()));
+    }
     {
         const Lock lock(m_mutex);
         m_scores.push_back(std::move(score));
@@ -86,6 +89,10 @@ void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
     Score& score = m_scores[chunk.model];
     accumulateInOrder(score, chunk.first, std::move(scoring));
     mergeMistakes(score, mistakes, model.keptMistakes);
+    if (m_data->detection) {
+        std::ranges::copy(logits.first(images.size() * classes),
+                          score.logits.begin() + std::ptrdiff_t(chunk.first * classes));
+    }
     if (model.keepsProbabilities) {
         std::copy(probabilities.begin(), probabilities.end(),
                   score.probabilities.begin() + std::ptrdiff_t(chunk.first * classes));
@@ -137,6 +144,11 @@ Evaluation EvaluationJob::result(std::size_t model) const
     if (m_models[model].keepsProbabilities) {
         result.probabilities = score.probabilities;
         result.sampleIndices.assign(m_models[model].order.begin(), m_models[model].order.end());
+    }
+    if (m_data->detection) {
+        const Model& evaluated = m_models[model];
+        applyDetection(result, detect(*m_data->detection, *evaluated.split, evaluated.order, score.logits),
+                       evaluated.keptMistakes);
     }
     return result;
 }

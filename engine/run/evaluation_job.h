@@ -72,6 +72,7 @@ private:
         std::vector<std::pair<std::size_t, Mistake>> mistakes = {};
         /// Shape samples × classes, in evaluation order; empty unless requested.
         std::vector<float> probabilities = {};
+        std::vector<float> logits = {};  ///< Likewise, if TrainingData::detection needs them.
     };
     /// One unit of work: a batch of samples for one model, or its decision map.
     struct Chunk {

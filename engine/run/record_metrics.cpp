@@ -111,13 +111,17 @@ void summarizeWorkerScores(Record& record, const WorkerSample& sample)
     std::iota(all.begin(), all.end(), 0);
     const MeanAndLowest plain = summarize(all, Metric::accuracy);
     const MeanAndLowest balanced = summarize(all, Metric::balancedAccuracy);
+    const MeanAndLowest detected = summarize(all, Metric::detectionRate);
     record.metrics.testAccuracy = plain.mean;
     record.metrics.workerAccuracyMin = plain.lowest;
     record.metrics.balancedAccuracy = balanced.mean;
     record.metrics.workerBalancedAccuracyMin = balanced.lowest;
+    record.metrics.detectionRate = detected.mean;
+    record.metrics.workerDetectionRateMin = detected.lowest;
     for (GroupRow& island : record.groups) {
         island.testAccuracy = summarize(island.workers, Metric::accuracy).mean;
         island.balancedAccuracy = summarize(island.workers, Metric::balancedAccuracy).mean;
+        island.detectionRate = summarize(island.workers, Metric::detectionRate).mean;
     }
 }
 

@@ -443,6 +443,9 @@ void Recorder::enterIntoRow(const PlannedModel& planned, PendingRecord& pending)
     WorkerRow& row = pending.record.workers[std::size_t(planned.worker)];
     row.testAccuracy = test.accuracy;
     row.balancedAccuracy = test.balancedAccuracy;
+    if (test.detection) {
+        row.detectionRate = test.detection->rate;
+    }
     row.exampleAnswers = answersOnExamples(test);
     row.decisionMap = pending.job->decisionMap(*planned.test);
 }
@@ -518,6 +521,9 @@ void Recorder::complete(PendingRecord& pending)
         models.output = pending.resultOf(*pending.output);
         record.metrics.averagedAccuracy = models.output->test.accuracy;
         record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
+        if (models.output->test.detection) {
+            record.metrics.averagedDetectionRate = models.output->test.detection->rate;
+        }
         record.averagedDecisionMap = job.decisionMap(*pending.output->test);
     }
     if (!pending.beforeLoss.empty()) {
@@ -536,6 +542,14 @@ void Recorder::complete(PendingRecord& pending)
 std::map<std::uint32_t, int> Recorder::answersOnExamples(const Evaluation& evaluation) const
 {
     std::map<std::uint32_t, int> answers;
+    if (evaluation.detection) {
+        for (const PartAnswer& part : evaluation.detection->parts) {
+            if (std::ranges::count(m_examples, part.sample) > 0) {
+                answers[part.sample] = part.predicted;
+            }
+        }
+        return answers;
+    }
     for (const std::uint32_t sample : m_examples) {
         const int truth = m_data->dataset->test.labels[sample];
         const std::vector<std::uint64_t>& ofClass = evaluation.confusion[std::size_t(truth)];

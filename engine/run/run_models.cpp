@@ -52,29 +52,56 @@ std::string backboneReference(const std::string& backbone)
 void setInput(const TrainingData& data, TrainedModel& model)
 {
     const Dataset& dataset = *data.dataset;
-    data::Standardization scaling = data.scaling;
     if (dataset.backbone) {
-        PatchInput patches{.shape = dataset.shape, .backbone = dataset.backbone};
-        // In a study, a site's images may carry their own PatchGaussian. A model file holds only one.
-        const auto& images = dataset.modelInputs().train.patches;
-        if (!images.empty() && images.front().gaussian) {
-            patches.features = *images.front().gaussian;
-            scaling = images.front().gaussian->scaling;
-        }
-        model.input = std::move(patches);
+        model.input = PatchInput{.shape = dataset.shape, .backbone = dataset.backbone, .features = data.scaling};
     } else if (isTable(dataset)) {
-        TableInput table{.columns = dataset.shape.channels};
-        // The second copy of a row was standardized when it was loaded, which the model file must do by itself.
-        for (std::size_t i = dataset.shape.size(); i < dataset.tableScaling.mean.size(); ++i) {
-            table.nominal.emplace();
-            scaling.mean[i] = dataset.tableScaling.mean[i];
-            scaling.deviation[i] = dataset.tableScaling.deviation[i];
-        }
-        model.input = table;
+        // A second copy of the row gets its scaling from setSiteNorms().
+        data::Standardization overall = data.scaling;
+        overall.mean.resize(dataset.shape.size());
+        overall.deviation.resize(dataset.shape.size());
+        model.input = TableInput{dataset.shape.channels, overall};
     } else {
-        model.input = PixelInput{dataset.shape};
+        model.input = PixelInput{dataset.shape, data.scaling};
     }
-    model.setNetworkScaling(scaling);
+}
+
+/// The fold of a study has applied each site's norms to its samples, which a model file must do by itself.
+void setSiteNorms(const Dataset& dataset, std::size_t site, TrainedModel& model)
+{
+    if (dataset.siteNorms.empty()) {
+        return;
+    }
+    const SiteNorms& norms = dataset.siteNorms[site];
+    if (norms.gaussian) {
+        model.patches()->features = *norms.gaussian;
+    } else if (auto* table = std::get_if<TableInput>(&model.input)) {
+        table->nominal = norms.scaling;
+    }
+}
+
+/// Returns the calibration of a model that is set to \p ownSite. It lists the sites that have a threshold
+/// and share its Gaussian, and is nullopt if \p ownSite is not among them.
+std::optional<Calibration> calibrationOf(const Detection& detection, const Dataset& dataset, std::size_t ownSite)
+{
+    if (!detection.thresholds[ownSite]) {
+        return std::nullopt;
+    }
+    Calibration calibration{thresholdAbove(*detection.thresholds[ownSite])};
+    for (std::size_t site = 0; site < dataset.siteNorms.size(); ++site) {
+        const auto& [scaling, gaussian] = dataset.siteNorms[site];
+        const bool isSameModel = !gaussian || gaussian->whitening == dataset.siteNorms[ownSite].gaussian->whitening;
+        if (!detection.thresholds[site] || !isSameModel) {
+            continue;
+        }
+        SiteCalibration entry{dataset.groupNames[site], thresholdAbove(*detection.thresholds[site]), scaling};
+        if (gaussian) {
+            entry.scaling = gaussian->scaling;
+            entry.heatScale = gaussian->heatScale;
+        }
+        calibration.sites.push_back(std::move(entry));
+        calibration.site = dataset.groupNames[ownSite];
+    }
+    return calibration;
 }
 
 }  // namespace
@@ -214,8 +241,13 @@ Result<Evaluation> RunModels::evaluate(ModelChoice choice, const EvaluateOptions
         return error(
             GOSSIP_TEXT("These data have no validation set; set dataset.split.validation_share to create one."));
     }
-    nn::useOneThread();
     GOSSIP_TRY_ASSIGN(FlatArray parameters, parametersOf(choice));
+    return evaluateParameters(std::move(parameters), options);
+}
+
+Result<Evaluation> RunModels::evaluateParameters(FlatArray parameters, const EvaluateOptions& options) const
+{
+    nn::useOneThread();
     EvaluationJob job(m_setup.net, m_setup.data);
     const std::size_t model = job.add(std::move(parameters), options);
     nn::ExecutionSlot slot(m_setup.net);
@@ -244,7 +276,7 @@ Result<TrainedModel> RunModels::trainedModel(ModelChoice choice) const
     if (isMarkedAsDiverged(choice) || !allFinite(parameters)) {
         return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
     }
-    return withParameters(describe(choice), parameters);
+    return withParameters(describe(choice), choice, parameters);
 }
 
 Result<void> RunModels::save(const FinalModels& models, const RunOptions& options, RunFolder& folder) const
@@ -263,30 +295,51 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
     if (!options.writesBackbone) {
         leaveOutBackbone();
     }
-    GOSSIP_TRY(saveWithScript(withParameters(model, *output), "model.onnx", folder));
+    GOSSIP_TRY(saveWithScript(withParameters(model, {}, *output), "model.onnx", folder));
 
     // The missing sites belong to the output model.
     model.origin.missingSites.clear();
     if (m_recorder.isPastBest()) {
-        GOSSIP_TRY(saveWithScript(withParameters(model, m_recorder.best()->parameters), "best.onnx", folder));
+        GOSSIP_TRY(saveWithScript(withParameters(model, {}, m_recorder.best()->parameters), "best.onnx", folder));
     }
     if (models.beforeLoss) {
         GOSSIP_TRY_ASSIGN(const FlatArray kept, parametersOf({ModelChoice::kBeforeLoss}));
-        GOSSIP_TRY(saveWithScript(withParameters(model, kept), "before-loss.onnx", folder));
+        GOSSIP_TRY(saveWithScript(withParameters(model, {}, kept), "before-loss.onnx", folder));
     }
     // There may be many local models, so each gets its backbone and its script only when it is exported.
     leaveOutBackbone();
     for (const ScoredModel& local : models.local) {
         if (options.writesLocalModels && allFinite(local.parameters)) {
-            GOSSIP_TRY_ASSIGN(const std::string onnx, toOnnx(withParameters(model, local.parameters)));
+            GOSSIP_TRY_ASSIGN(const std::string onnx, toOnnx(withParameters(model, {local.worker}, local.parameters)));
             GOSSIP_TRY(folder.writeFile(localModelFile(local.worker), onnx));
         }
     }
     return {};
 }
 
-TrainedModel RunModels::withParameters(TrainedModel model, const FlatArray& parameters) const
+/// A worker's model is set to the worker's own site, and a common model to the first one.
+std::size_t RunModels::siteOf(ModelChoice choice) const
 {
+    const Dataset& dataset = *m_setup.data->dataset;
+    int worker = choice.worker;
+    if (worker < 0 && m_group.isLocalOnlyTraining() && !m_group.workersOfOutputModel().empty()) {
+        worker = m_group.workersOfOutputModel().front();
+    }
+    if (worker < 0 || dataset.siteNorms.size() < 2 || m_setup.data->parts[std::size_t(worker)].empty()) {
+        return 0;
+    }
+    return dataset.train.groups[m_setup.data->parts[std::size_t(worker)].front()];
+}
+
+TrainedModel RunModels::withParameters(TrainedModel model, ModelChoice choice, const FlatArray& parameters) const
+{
+    const std::size_t site = siteOf(choice);
+    const Dataset& dataset = *m_setup.data->dataset;
+    setSiteNorms(dataset, site, model);
+    if (m_setup.data->detection) {
+        // Only a cancellation could make the evaluation fail.
+        model.calibration = calibrationOf(*evaluateParameters(parameters, {})->detection, dataset, site);
+    }
     model.network.parameters.resize(m_setup.net->parameterCount());
     nn::useOneThread();
     m_setup.net->exportPlain(parameters, model.network.parameters);

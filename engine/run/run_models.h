@@ -54,10 +54,14 @@ private:
     [[nodiscard]] Result<FlatArray> outputParameters() const;
     [[nodiscard]] bool isMarkedAsDiverged(ModelChoice choice) const;
     [[nodiscard]] FlatArray averageOf(const std::vector<int>& workers) const;
-    /// Returns everything that a model file holds, except for the parameters.
+    /// Returns everything that a model file holds, except for what withParameters() adds: the parameters, the norms
+    /// of a site and the thresholds.
     [[nodiscard]] TrainedModel describe(ModelChoice choice) const;
     void setOrigin(ModelChoice choice, TrainedModel& model) const;
-    [[nodiscard]] TrainedModel withParameters(TrainedModel model, const FlatArray& parameters) const;
+    [[nodiscard]] TrainedModel withParameters(TrainedModel model, ModelChoice choice,
+                                              const FlatArray& parameters) const;
+    [[nodiscard]] std::size_t siteOf(ModelChoice choice) const;  ///< An index into Dataset::siteNorms.
+    [[nodiscard]] Result<Evaluation> evaluateParameters(FlatArray parameters, const EvaluateOptions& options) const;
 
     const RunSetup& m_setup;
     const GroupView& m_group;

@@ -15,6 +15,7 @@
 #include "engine/learning/data/labels.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/inspection.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/workers/message_router.h"
 #include "engine/scenario/parser.h"
 
@@ -23,6 +24,7 @@
 #include <chrono>
 #include <cmath>
 #include <numeric>
+#include <set>
 #include <utility>
 
 namespace gossip {
@@ -128,10 +130,9 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
     if (isTable(dataset)) {
         // In a study, the inputs after the first shape.size() are a second copy of the row, which its site has
         // standardized already; see Dataset::features.
-        for (std::size_t i = dataset.shape.size(); i < scaling.mean.size(); ++i) {
-            scaling.mean[i] = 0.0F;
-            scaling.deviation[i] = 1.0F;
-        }
+        const std::size_t inputs = dataset.modelInputs().shape.size();
+        scaling.mean.resize(inputs, 0.0F);
+        scaling.deviation.resize(inputs, 1.0F);
     }
     if (!initial.scaling.mean.empty()) {
         scaling.mean = initial.scaling.mean;
@@ -168,6 +169,26 @@ Result<void> checkHasDefects(const Scenario& scenario, const Dataset& dataset)
     return {};
 }
 
+/// Returns nullopt for another metric. Fails unless some site has good and defective test samples.
+Result<std::optional<DetectionSettings>> detectionSettingsOf(const Scenario& scenario, const Dataset& dataset)
+{
+    if (scenario.evaluation.metric != Metric::detectionRate) {
+        return std::optional<DetectionSettings>();
+    }
+    const std::size_t sites = std::max<std::size_t>(1, dataset.siteNorms.size());
+    const std::optional<int> good = findGoodClass(dataset.classNames, scenario.dataset.import->goodClass);
+    std::vector<std::set<bool>> isGoodBySite(sites);
+    for (std::size_t i = 0; i < dataset.test.count(); ++i) {
+        std::set<bool>& seen = isGoodBySite[sites > 1 ? dataset.test.groups[i] : 0];
+        seen.insert(dataset.test.labels[i] == good);
+        if (seen.size() == 2) {
+            return std::optional(DetectionSettings{*good, scenario.evaluation.falseAlarmRate, sites});
+        }
+    }
+    return error(GOSSIP_TEXT("The detection rate needs good and defective test samples from the same site. Add "
+                             "samples, or choose another evaluation.metric."));
+}
+
 /// \param labels  The labels that the workers train on, including label noise.
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
                                                         std::vector<std::uint16_t> labels, const NodeShare& share,
@@ -187,6 +208,7 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
     data::BatchGatherer gather(inputs.shape, window, scaling);
     // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
     GOSSIP_TRY_ASSIGN(auto parts, partitionForWorkers(scenario, *dataset, share));
+    GOSSIP_TRY_ASSIGN(const std::optional<DetectionSettings> detection, detectionSettingsOf(scenario, *dataset));
     const auto classes = int(dataset->classNames.size());
     return std::shared_ptr<const TrainingData>(
         new TrainingData{.dataset = dataset,
@@ -196,7 +218,8 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
                          .parts = std::move(parts),
                          .testOrder = stratifiedOrder(dataset->test, classes),
                          .validationOrder = stratifiedOrder(dataset->validation, classes),
-                         .samplesPerEpoch = std::max(share.samples, dataset->train.count())});
+                         .samplesPerEpoch = std::max(share.samples, dataset->train.count()),
+                         .detection = detection});
 }
 
 Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data)
@@ -378,6 +401,9 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     adaptToProtocol(setup.effective);
     const Scenario& running = setup.effective;
     setup.effective.faults = applicableFaults(setup.scenario.faults, running);
+    if (dataset && dataset->withoutPooling.valid() && isLocalOnly(setup.scenario)) {
+        dataset = dataset->withoutPooling.get();
+    }
     if (setup.scenario.workload == Workload::training) {
         GOSSIP_TRY(prepareTraining(dataset, own, initial, setup));
     }

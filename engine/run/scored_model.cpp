@@ -5,6 +5,7 @@
 #include "engine/learning/scores/inspection.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -17,6 +18,14 @@ SplitPredictions splitPredictionsOf(const Evaluation& evaluation, const LabeledS
                                     std::optional<int> goodClass)
 {
     SplitPredictions answers;
+    if (evaluation.detection) {
+        for (const PartAnswer& part : evaluation.detection->parts) {
+            answers.labels.push_back(std::uint16_t(part.truth));
+            answers.predicted.push_back(std::uint16_t(part.predicted));
+            answers.defectScores.push_back(1.0 / (1.0 + std::exp(-part.score)));
+        }
+        return answers;
+    }
     answers.labels = split.labels;
     answers.predicted.resize(split.count());
     if (goodClass) {

@@ -35,14 +35,24 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
     }
 }
 
+bool hasModelLearned(const ScoredModel& model)
+{
+    if (!model.test.detection) {
+        return !failedToLearn(model.test.confusion);
+    }
+    // Guessing rejects defects as often as good parts.
+    const int good = model.test.detection->goodClass;
+    const InspectionErrors errors = countInspectionErrors(classCountsOf(model.test.confusion, good), good);
+    return errors.misses && errors.falseAlarms && model.test.detection->rate > errors.falseAlarms->rate();
+}
+
 /// Returns true if the exported model has learned or, if the workers could not form a common model, any local one has.
 bool hasRunLearned(const FinalModels& models, const Record& end)
 {
-    const auto hasLearned = [](const ScoredModel& model) { return !failedToLearn(model.test.confusion); };
-    if (hasLearned(*models.exported())) {
+    if (hasModelLearned(*models.exported())) {
         return true;
     }
-    return !end.averagedModelAttainable && std::ranges::any_of(models.local, hasLearned);
+    return !end.averagedModelAttainable && std::ranges::any_of(models.local, hasModelLearned);
 }
 
 /// Adds the warnings, the most serious first.
@@ -182,6 +192,14 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
 void accountForTransfers(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
     const Scenario& scenario = setup.scenario;
+    if (setup.data && !isLocalOnly(scenario)) {
+        const std::vector<SiteNorms>& sites = setup.data->dataset->siteNorms;
+        if (!sites.empty() && sites.front().gaussian) {
+            const auto features = int(sites.front().gaussian->scaling.mean.size());
+            const int senders = std::min(int(sites.size()), scenario.workers.count);
+            summary.dataUpload = gaussianPooling(scenario.network, senders, features);
+        }
+    }
     // Centralized training does not return here, because its single worker neither counts as local-only nor has a
     // server.
     if (!setup.data || !history.needsAveraging) {

@@ -13,6 +13,8 @@ struct MeasuredNetwork {
     double bandwidthMbps = 0.0;  ///< See NetworkSpec::bandwidthMbps.
     int workers = 1;
     double stepMs = 0.0;  ///< The duration of one training step.
+
+    bool operator==(const MeasuredNetwork&) const = default;
 };
 
 /// Returns what would be measured in \p scenario. If that gives no step time, it is the simulated clock's default.

@@ -197,6 +197,11 @@ Result<void> checkDistributed(const Scenario& s)
         return error(GOSSIP_TEXT("model.init is not available on several PCs, because a scenario cannot name a file on "
                                  "another PC. Remove it, or train on one PC."));
     }
+    const bool isOfStudy = s.dataset.split.fold > 0 || s.evaluation.metric == Metric::detectionRate;
+    if (s.workload == Workload::training && isOfStudy) {
+        return error(GOSSIP_TEXT(
+            "A fold of a study and the detection rate are for runs on one PC. On several PCs, start a study instead."));
+    }
     if (s.workers.count > kMaxDistributedWorkers) {
         return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }

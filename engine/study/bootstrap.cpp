@@ -2,6 +2,7 @@
 #include "engine/study/bootstrap.h"
 
 #include "engine/core/philox.h"
+#include "engine/learning/scores/detection.h"
 
 #include <algorithm>
 #include <cmath>
@@ -427,12 +428,7 @@ double actualFalseAlarmRate(double rate, std::size_t goodSamples)
 
 double thresholdFor(double rate, const std::vector<double>& goodScores)
 {
-    const std::size_t count = goodScores.size();
-    if (count == 0) {
-        return 0.0;
-    }
-    // A new good sample exceeds the k-th lowest of n scores with probability 1 - k / (n + 1).
-    return orderStatistic(goodScores, double(count + 1) * (1.0 - actualFalseAlarmRate(rate, count)) - 1.0);
+    return scoreExceededBy(actualFalseAlarmRate(rate, goodScores.size()), goodScores);
 }
 
 SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const SiteOutputs& outputs,

@@ -322,6 +322,26 @@ void Folds::assignFolds(Site& site, std::uint64_t seed, const KeptFolds& kept) c
     }
 }
 
+void Folds::holdOutValidation(int fold, double share, std::uint64_t seed)
+{
+    const auto heldOutFifths = std::max(1L, std::lround(share * kStudyFolds));
+    for (Site& site : m_sites) {
+        Site training = site;
+        std::erase_if(training.members, [fold](const Member& each) { return each.fold == fold; });
+        assignFolds(training, seed, {});
+        auto dealt = training.members.begin();
+        for (Member& each : site.members) {
+            if (each.fold != fold && (dealt++)->fold < heldOutFifths) {
+                each.fold = fold;
+                each.isForValidation = true;
+            }
+        }
+    }
+    if (m_gaussians) {
+        addGaussians();
+    }
+}
+
 /// Sets Member::viewOf and Member::partLabel. A part has the label of its first view that is not good.
 void Folds::labelParts(Site& site) const
 {
@@ -522,6 +542,13 @@ void Folds::appendSite(std::size_t site, TrainingData& training) const
         samples.labels.push_back(training.labels[member.label]);
         features.labels.push_back(training.labels[member.label]);
         samples.groups.push_back(group);
+        features.groups.push_back(group);
+        // A model file must not tell which images it was trained on, so only the others keep their origins.
+        const std::vector<SampleOrigin>& origins = (data().*member.split).origins;
+        if (!origins.empty() && &samples != &training.samples.train) {
+            samples.origins.push_back(origins[member.index]);
+            features.origins.push_back(origins[member.index]);
+        }
     };
     const int testFold = training.fold == kAllData ? 0 : training.fold;
     const std::vector<Member>& members = m_sites[site].members;
@@ -531,31 +558,33 @@ void Folds::appendSite(std::size_t site, TrainingData& training) const
         }
         // A run needs a test set, so the site's last sample stands in if there is none so far.
         const bool standsIn = &member == &members.back() && training.samples.test.count() == 0;
-        if (member.fold == testFold || standsIn) {
+        if (member.isForValidation) {
+            append(member, training.samples.validation, training.features.validation);
+        } else if (member.fold == testFold || standsIn) {
             append(member, training.samples.test, training.features.test);
         }
     }
     training.samples.groupNames.push_back(m_description.sites[site].name);
+    SiteNorms& norms = training.samples.siteNorms.emplace_back(SiteNorms{scaling});
+    if (m_gaussians) {
+        norms.gaussian = m_gaussians->of(site, training.arm, training.fold);
+    }
 }
 
-/// Returns the scaling of both copies of a table's row: by all \p sites of the training, and by the first of them.
+/// Returns the scaling of the first copy of a table's row, which is that of all \p sites of the training.
 data::Standardization Folds::tableScalingOf(const std::vector<std::size_t>& sites, int fold) const
 {
     std::vector<Member> rows;
     for (const std::size_t site : sites) {
         std::ranges::copy(m_sites[site].members, std::back_inserter(rows));
     }
-    data::Standardization scaling = scalingOf(rows, fold, std::nullopt);
-    const data::Standardization ofSite = siteScaling(sites.front(), fold);
-    std::ranges::copy(ofSite.mean, std::back_inserter(scaling.mean));
-    std::ranges::copy(ofSite.deviation, std::back_inserter(scaling.deviation));
-    return scaling;
+    return scalingOf(rows, fold, std::nullopt);
 }
 
-DatasetPtr Folds::trainingSet(int fold, std::optional<std::size_t> onlySite) const
+DatasetPtr Folds::trainingSet(int fold, StudyArm arm, std::optional<std::size_t> onlySite) const
 {
     const Dataset& inputs = m_data->modelInputs();
-    TrainingData training{.arm = onlySite ? StudyArm::local : StudyArm::gossip,
+    TrainingData training{.arm = arm,
                           .fold = fold,
                           .samples = emptyDatasetLike(*m_data),
                           .features = {inputs.id, inputs.shape, {}, {}, {}},
@@ -576,6 +605,9 @@ DatasetPtr Folds::trainingSet(int fold, std::optional<std::size_t> onlySite) con
             appendSite(site, training);
         }
     }
+    const auto allSamples = double(m_data->train.count() + m_data->validation.count() + m_data->test.count());
+    set.sourceBytes = std::uint64_t(m_description.sourceBytes * double(set.train.count()) / allSamples);
+    set.warnings = m_data->warnings;
     if (m_description.isTable) {
         training.features.shape.channels *= 2;
         set.tableScaling = tableScalingOf(sites, fold);

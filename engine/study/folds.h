@@ -17,7 +17,7 @@ std::array<double, 2> exactStatistics(std::vector<double> numbers);
 /// A dataset, divided into sites and folds. A site's folds and the order of its samples follow from their contents
 /// and the split's seed: not from names, from the order of rows or files, or from other sites. The exceptions are a
 /// given test set and KeptFolds.
-/// Threading: immutable.
+/// Threading: any thread may call the const members.
 class Folds {
 public:
     /// One sample of a site.
@@ -25,11 +25,12 @@ public:
         LabeledSamples Dataset::*split;  ///< The split of data() that holds the sample.
         std::uint32_t index = 0;         ///< Within that split.
         std::uint16_t label = 0;
-        std::uint64_t key = 0;        ///< See SampleOrigin::key.
-        std::uint64_t part = 0;       ///< Counted from 0 within the site.
-        int fold = -1;                ///< The fold that tests it, or -1 if it is only trained on.
-        std::uint64_t viewOf = 0;     ///< Equal for the views of one part, and otherwise unique.
-        std::uint16_t partLabel = 0;  ///< The class in the test: a part is defective if one of its views is.
+        std::uint64_t key = 0;         ///< See SampleOrigin::key.
+        std::uint64_t part = 0;        ///< Counted from 0 within the site.
+        int fold = -1;                 ///< The fold that tests it, or -1 if it is only trained on.
+        std::uint64_t viewOf = 0;      ///< Equal for the views of one part, and otherwise unique.
+        std::uint16_t partLabel = 0;   ///< The class in the test: a part is defective if one of its views is.
+        bool isForValidation = false;  ///< See holdOutValidation().
     };
     struct Site {
         std::vector<Member> members;
@@ -51,9 +52,15 @@ public:
     /// Null unless the samples are images with a backbone and a good class.
     [[nodiscard]] const std::shared_ptr<Gaussians>& gaussians() const { return m_gaussians; }
 
+    /// Moves about this \p share of the parts that \p fold trains on into a validation set, which no Gaussian sees. The
+    /// other folds are no longer valid then.
+    void holdOutValidation(int fold, double share, std::uint64_t seed);
+
     /// Returns the data of one training. kAllData has the test set of fold 0, because a run needs one.
+    /// \param arm  Selects the Gaussians.
     /// \param onlySite  If set, the samples and the classes are those of this site.
-    [[nodiscard]] DatasetPtr trainingSet(int fold, std::optional<std::size_t> onlySite = {}) const;
+    [[nodiscard]] DatasetPtr trainingSet(int fold, StudyArm arm = StudyArm::gossip,
+                                         std::optional<std::size_t> onlySite = {}) const;
     /// For a table, returns the mean of the site's good training rows, and the deviation of all its training rows.
     /// For each product, both are those of its good rows.
     [[nodiscard]] data::SiteScaling siteScaling(std::size_t site, int fold) const;

@@ -158,9 +158,9 @@ bool Gaussians::prepare(StudyArm arm, int fold, const std::function<bool()>& sho
     return true;
 }
 
-const data::PatchGaussian& Gaussians::of(std::size_t site, StudyArm arm, int fold) const
+std::shared_ptr<const data::PatchGaussian> Gaussians::of(std::size_t site, StudyArm arm, int fold) const
 {
-    return *withHeat(site, arm, fold, m_sites[site].images.front().features).gaussian;
+    return withHeat(site, arm, fold, m_sites[site].images.front().features).gaussian;
 }
 
 const PatchFeatures& Gaussians::withHeat(std::size_t site, StudyArm arm, int fold, const PatchFeatures& image) const

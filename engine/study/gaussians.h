@@ -33,7 +33,7 @@ public:
 
     /// Computes what of() and withHeat() need for a training. Returns false as soon as \p shouldContinue does.
     bool prepare(StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const;
-    [[nodiscard]] const data::PatchGaussian& of(std::size_t site, StudyArm arm, int fold) const;
+    [[nodiscard]] std::shared_ptr<const data::PatchGaussian> of(std::size_t site, StudyArm arm, int fold) const;
     /// Returns one of the site's images with its Gaussian and that heat map.
     [[nodiscard]] const PatchFeatures& withHeat(std::size_t site, StudyArm arm, int fold,
                                                 const PatchFeatures& image) const;

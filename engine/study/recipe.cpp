@@ -4,6 +4,7 @@
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
+#include "engine/study/study_training.h"
 
 #include <algorithm>
 
@@ -57,7 +58,6 @@ std::size_t proposedSteps(const Scenario& scenario, std::size_t samples)
 /// traffic does not depend on the number of steps.
 void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
 {
-    constexpr double kStepMs = 10.0;  // In simulated time.
     // In perfect lockstep, which real PCs never are, regular pushes repeat one pattern for the whole run. That can give
     // one site twice the sum-weight of another, whose classes then lose.
     constexpr double kStepJitter = 0.2;
@@ -65,7 +65,7 @@ void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
     // `stop.steps` counts the steps of all workers together.
     scenario.stop = {.steps = steps * std::size_t(scenario.workers.count)};
     scenario.protocol.parameters["probability"] = double(pushes) / double(steps);
-    scenario.workers.stepMs = kStepMs;
+    scenario.workers.stepMs = kStudyStepMs;
     scenario.workers.stepJitter = kStepJitter;
 }
 

@@ -256,7 +256,7 @@ Result<SiteStatistics> SiteEvaluation::run()
         SiteCurve& result = statistics.arms[std::size_t(arm)];
         result.scaling = m_folds.siteScaling(m_siteInFolds, m_study.exportedFold());
         if (m_folds.gaussians() && m_study.hasArm(arm)) {
-            const data::PatchGaussian& gaussian = m_folds.gaussians()->of(m_siteInFolds, arm, m_study.exportedFold());
+            const data::PatchGaussian& gaussian = *m_folds.gaussians()->of(m_siteInFolds, arm, m_study.exportedFold());
             result.scaling = gaussian.scaling;
             result.heatScale = gaussian.heatScale;
         }

@@ -4,6 +4,7 @@
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/process.h"
 #include "engine/core/spec/import_spec.h"
+#include "engine/study/study_fold.h"
 
 #include <algorithm>
 
@@ -24,14 +25,7 @@ Result<void> Sites::loadFolds(Scenario& scenario, ColumnStatistics statistics)
         GOSSIP_TRY(takeOverCorrections(scenario, m_options.folder));
     }
     m_before = readPredictedSamples(m_options.folder + kEarlierPredictionsFile).samples;
-    Folds::KeptFolds kept;
-    for (const PredictedSample& each : m_before) {
-        // Folds are kept by the contents of the samples, which built-in data do not have.
-        if (each.fold >= 0 && !data->train.origins.empty()) {
-            kept.emplace(each.content, each.fold);
-        }
-    }
-    GOSSIP_TRY_ASSIGN(m_folds, Folds::make(scenario, data, statistics, kept));
+    GOSSIP_TRY_ASSIGN(m_folds, Folds::make(scenario, data, statistics, keptFolds(m_before, *data)));
     return {};
 }
 
@@ -50,9 +44,6 @@ Result<double> Sites::train(const Study& study, Training training)
     const bool isLocal = training.arm == StudyArm::local;
     const std::size_t sites = study.data.sites.size();
     double bytes = 0.0;
-    if (m_folds.gaussians() && !isLocal) {
-        bytes = poolingBytes(CovarianceSum::bytes(m_folds.data().features->shape.channels), sites);
-    }
     const std::size_t models = isLocal ? sites : 1;
     for (std::size_t site = 0; site < models; ++site) {
         GOSSIP_TRY_ASSIGN(const TrainedArm trained, trainHere(study, training, site));
@@ -80,7 +71,7 @@ Result<TrainedArm> Sites::trainHere(const Study& study, Training training, std::
     if (training.arm == StudyArm::local) {
         onlySite = study.data.isOnSeveralNodes() ? 0 : site;  // On several nodes, m_folds has only this node's site.
     }
-    const DatasetPtr data = m_folds.trainingSet(training.fold, onlySite);
+    const DatasetPtr data = m_folds.trainingSet(training.fold, training.arm, onlySite);
     Result<TrainedArm> trained = study::train(trainingScenario(study, training, site), data,
                                               threadBudget() / concurrentTrainings(), m_options.shouldContinue);
     GOSSIP_TRY(trained);

@@ -7,6 +7,7 @@
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/learning/scores/statistics.h"
+#include "engine/scenario/measured_network.h"
 #include "engine/study/prices.h"
 
 #include <array>
@@ -136,11 +137,18 @@ struct KindResult {
     double tested = 0.0;
 };
 
+/// The user's network, and how long one training of the shared model would take between real PCs on it.
+struct StudyNetwork {
+    MeasuredNetwork measured;
+    double trainingS = 0.0;
+};
+
 /// A study as far as it has run.
 struct Study {
     Scenario scenario;
     double falseAlarmRate = kDefaultFalseAlarmRate;
     ProductionAssumptions prices;
+    std::optional<StudyNetwork> network;  ///< Like the prices, it changes no result.
     StudyData data;
     /// The traffic of each training that has finished, in the order of study::trainingsOf().
     std::vector<std::optional<double>> bytesSent;

@@ -8,6 +8,7 @@
 #include "engine/run/folder/run_files.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/study/prices.h"
+#include "engine/study/study_network.h"
 
 #include <filesystem>
 
@@ -42,6 +43,7 @@ Result<Study> readStudy(const std::string& folder)
     const std::string pricesText = readStudyFile(pricesPath);
     GOSSIP_TRY_ASSIGN(study->prices, parsePrices(pricesText.empty() ? "{}" : pricesText, pricesPath));
     GOSSIP_TRY(checkStudyPrices(study->prices));
+    study->network = readStudyNetwork(folder);
     study->seconds = parseCsvNumber(readStudyFile(folder + "/seconds.txt")).value_or(0.0);
     return study;
 }

@@ -3,6 +3,7 @@
 
 #include "engine/core/spec/import_spec.h"
 #include "engine/learning/model_files/onnx_reader.h"
+#include "engine/learning/scores/detection.h"
 #include "engine/study/bootstrap.h"
 #include "engine/study/study_folder.h"
 #include "engine/study/study_training.h"
@@ -55,8 +56,7 @@ std::vector<StudyModel> studyModels(const Study& study, const std::string& folde
 
 double thresholdOf(const Study& study, const StudyModel& model)
 {
-    constexpr double kAboveTies = 1e-4;  // Many good rows of a table can have exactly the score of the threshold.
-    return curveOfModel(study, model).curve[model.point].threshold + kAboveTies;
+    return thresholdAbove(curveOfModel(study, model).curve[model.point].threshold);
 }
 
 double falseAlarmRateOf(const Study& study, const StudyModel& model)

@@ -2,7 +2,6 @@
 #include "engine/study/study_training.h"
 
 #include "engine/core/spec/worker_sites.h"
-#include "engine/exchange/network/link_traffic.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/run/run.h"
@@ -99,6 +98,7 @@ void appendArrangedByStudy(std::vector<UnusedSetting>& unused, const Scenario& s
 {
     std::vector<std::string> paths{"dataset.split.validation_share",
                                    "dataset.split.test_share",
+                                   "dataset.split.fold",
                                    "stop.target_accuracy",
                                    "recording",
                                    "evaluation",
@@ -164,11 +164,10 @@ void appendTuningOfOtherProtocols(std::vector<UnusedSetting>& unused, const Scen
 
 Scenario studyScenario(Scenario scenario)
 {
-    constexpr double kStepMs = 10.0;
     scenario.clock = Clock::simulated;
     scenario.nodes = {};
     if (scenario.workers.stepMs <= 0.0 || scenario.workers.measureStep) {
-        scenario.workers.stepMs = kStepMs;
+        scenario.workers.stepMs = kStudyStepMs;
         scenario.workers.measureStep = false;
     }
     scenario.stop = trainingBudgetOf(scenario);
@@ -177,7 +176,11 @@ Scenario studyScenario(Scenario scenario)
         scenario.workers.names.push_back(std::to_string(site + 1));
     }
     scenario.dataset.split.validationShare = 0.0;
+    scenario.dataset.split.fold = 0;
     scenario.evaluation.goal = 0.0;
+    if (scenario.evaluation.metric == Metric::detectionRate) {  // A single training may have no defect to test.
+        scenario.evaluation.metric = Metric::balancedAccuracy;
+    }
     return scenario;
 }
 
@@ -295,14 +298,6 @@ Result<TrainedModel> readFoldModel(const Study& study, const std::string& folder
         std::ranges::fill(model->network.parameters, 0.0F);
     }
     return model;
-}
-
-double poolingBytes(std::size_t bytesOfSum, std::size_t sites)
-{
-    if (sites <= 1) {
-        return 0.0;
-    }
-    return 2.0 * double(sites) * messageTrafficBytes(double(bytesOfSum));
 }
 
 Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,

@@ -10,6 +10,8 @@
 /// Derives the training runs of a study from the user's scenario, and runs one of them.
 namespace gossip {
 
+inline constexpr double kStudyStepMs = 10.0;  ///< The duration of a step, unless the scenario gives one.
+
 /// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, without validation, and
 /// to the end of its budget.
 Scenario studyScenario(Scenario scenario);
@@ -41,9 +43,6 @@ Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites = true);
 bool hasSomethingToLearn(const Study& study, StudyArm arm, std::size_t site);
 /// Reads a model from the study's \p folder, without its backbone.
 Result<TrainedModel> readFoldModel(const Study& study, const std::string& folder, Training training, std::size_t site);
-
-/// Returns the traffic of pooling one covariance: each site sends its sum, and receives that of all.
-double poolingBytes(std::size_t bytesOfSum, std::size_t sites);
 
 struct TrainedArm {
     TrainedModel model;

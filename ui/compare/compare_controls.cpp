@@ -7,12 +7,12 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/choice_box.h"
+#include "ui/common/forms/network_dialog.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/session/common_protocols.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
-#include "ui/lab/settings/network_dialog.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -72,7 +72,7 @@ CompareControls::CompareControls(CompareForm& form, LabSession& lab, QWidget* pa
       m_form(form),
       m_lab(lab),
       m_origin(makePlainLabel({}, "muted")),
-      m_networkLink(NetworkDialog::makeLink(lab, this)),
+      m_networkLink(NetworkDialog::makeLink([&lab] { return lab.networkTarget(); }, this)),
       m_race(makePlainLabel({}, "muted"))
 {
     setRole(this, "sidebar");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/data_page.h"
 
+#include "engine/study/study_fold.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/data_session.h"
@@ -103,7 +104,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     connect(m_check, &ImportPage::failed, this, &DataPage::failed);
     connect(&m_check->footer(), &ImportFooter::studyRequested, this, &DataPage::startStudyOrAskConsent);
     connect(m_study, &StudyScreen::trainingRequested, this,
-            [this] { Q_EMIT trainingRequested(m_session.study().study()->scenario); });
+            [this] { Q_EMIT trainingRequested(*firstFoldScenario(*m_session.study().study())); });
     connect(m_review, &ReviewScreen::exported, this, &DataPage::exported);
     connect(m_review, &ReviewScreen::failed, this, &DataPage::failed);
     connect(m_model, &ModelScreen::exported, this, &DataPage::exported);

@@ -10,6 +10,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/choice_box.h"
+#include "ui/common/forms/network_dialog.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -19,7 +20,6 @@
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_comparison.h"
 #include "ui/lab/session/run_texts.h"
-#include "ui/lab/settings/network_dialog.h"
 #include "ui/lab/value_slider.h"
 
 #include <QGridLayout>
@@ -285,7 +285,7 @@ void LabControls::addSliders()
     // A bandwidth of 0 is unlimited, so it comes last.
     m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), kBandwidthSliderKey,
                                               {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
-    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink(m_lab, this);
+    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink([this] { return m_lab.networkTarget(); }, this);
     m_column->addWidget(m_rows[LabControl::myNetwork], 0, Qt::AlignLeft);
 }
 

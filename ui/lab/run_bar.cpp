@@ -5,6 +5,7 @@
 #include "engine/compare/race.h"
 #include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/run_result.h"
 #include "engine/run/time_left.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -157,7 +158,7 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
 
 void RunBar::fillSpeeds()
 {
-    for (const double pace : {0.25, 1.0, 4.0, 16.0}) {
+    for (const double pace : RunSession::kPaces) {
         m_speed->addItem(tr("Speed ×%1").arg(numberText(pace)), pace);
     }
     m_speed->addItem(tr("Speed max."), 0.0);
@@ -297,6 +298,10 @@ QStringList RunBar::notes() const
         found = raceBarNotes(*shown[0], *shown[1]);
     } else if (shown.size() == 1) {
         found = RunTexts::notes(*shown[0]);
+    }
+    if (const std::optional<LocalizedText> fold = report::studyFoldNote(scenario)) {
+        found << engineText(*fold);  // It is needed while the run is watched, before that has notes.
+        found.removeDuplicates();
     }
     // The message bar already has this warning, with its remedies.
     const std::optional<RunFailure>& failure = m_lab.control().failure();

@@ -79,7 +79,7 @@ void WindowContent::makePages()
     });
     connect(m_dataPage, &DataPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_dataPage, &DataPage::trainingRequested, this, [this](const Scenario& scenario) {
-        showInLab(scenario);
+        showInLab(m_sessions.lab.settings().withUsersNetwork(scenario));
         m_sessions.lab.start();
     });
     connect(&m_sessions.yourData.study(), &StudySession::replaced, this, [this] { m_topRow->setNotice({}); });

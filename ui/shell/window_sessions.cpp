@@ -1,10 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_sessions.h"
 
+#include "engine/study/study_fold.h"
 #include "ui/common/recent_files.h"
 #include "ui/lab/session/lab_data.h"
 
 namespace gossip::ui {
+
+namespace {
+
+/// The Lab trains a user's data as their study does, so that the two agree.
+Scenario labScenarioOf(const ImportSession& import)
+{
+    const datasets::ImportReport& report = import.found()->report;
+    if (report.goodClass.empty()) {
+        return firstFoldScenario(import.scenario(), std::nullopt);
+    }
+    return firstFoldScenario(import.scenario(), import.falseAlarmRate());
+}
+
+}  // namespace
 
 WindowSessions::WindowSessions()
 {
@@ -19,8 +34,9 @@ WindowSessions::WindowSessions()
         }
     });
     QObject::connect(&yourData.importSession(), &ImportSession::changed, &lab, [this] {
-        if (yourData.importSession().canStart()) {
-            rememberImportedData(yourData.importSession().scenario());
+        const ImportSession& import = yourData.importSession();
+        if (import.canStart()) {
+            rememberImportedData(labScenarioOf(import));
         }
     });
     QObject::connect(&lab.control(), &RunSession::started, &lab, [this] {

@@ -23,8 +23,8 @@ namespace {
 /// Rejects two scenario documents whose results would be measured differently, and so could not be ranked.
 Result<void> requireSameMeasurement(const Json& first, const Json& other)
 {
-    for (const char* key : {"workload", "evaluation.goal", "stop.target_accuracy", "evaluation.metric", "dataset.split",
-                            "dataset.test_limit"}) {
+    for (const char* key : {"workload", "evaluation.goal", "stop.target_accuracy", "evaluation.metric",
+                            "evaluation.false_alarm_rate", "dataset.split", "dataset.test_limit"}) {
         const Json* a = findValue(first, key);
         const Json* b = findValue(other, key);
         const bool areBothAbsent = a == nullptr && b == nullptr;

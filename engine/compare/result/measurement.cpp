@@ -65,7 +65,7 @@ Measurement meanMeasurement(const MeasurementsBySeed& rates)
 
 }  // namespace
 
-Measurement measureScore(const SplitPredictions& test, Metric metric)
+Measurement measureScore(const SplitPredictions& test, Metric metric, int goodClass)
 {
     std::map<int, double> sizes;
     for (const int label : test.labels) {
@@ -75,8 +75,12 @@ Measurement measureScore(const SplitPredictions& test, Metric metric)
     for (std::size_t i = 0; i < test.labels.size(); ++i) {
         // Balanced accuracy gives every class the same total weight.
         const double peers = metric == Metric::balancedAccuracy ? sizes[test.labels[i]] : double(test.labels.size());
-        const double weight = 1.0 / peers;
-        const bool isCorrect = test.predicted[i] == test.labels[i];
+        double weight = 1.0 / peers;
+        bool isCorrect = test.predicted[i] == test.labels[i];
+        if (metric == Metric::detectionRate) {  // Only the defects count, whichever kind they are taken for.
+            weight = test.labels[i] == goodClass ? 0.0 : weight;
+            isCorrect = test.predicted[i] != goodClass;
+        }
         sum.weights.push_back(weight);
         sum.contributions.push_back(isCorrect ? weight : 0.0);
     }

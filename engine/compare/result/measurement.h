@@ -24,7 +24,7 @@ struct Measurement {
 using MeasurementsBySeed = std::map<std::uint64_t, Measurement>;
 
 /// Returns the accuracy or the balanced accuracy of the predictions in \p test.
-Measurement measureScore(const SplitPredictions& test, Metric metric);
+Measurement measureScore(const SplitPredictions& test, Metric metric, int goodClass = 0);
 
 /// Adds \p factor times \p part to \p sum, which may be empty.
 void addScaled(Measurement& sum, const Measurement& part, double factor);

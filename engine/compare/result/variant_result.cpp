@@ -5,10 +5,13 @@
 #include "engine/compare/result/measurement.h"
 #include "engine/compare/result/pace.h"
 #include "engine/compare/trial_metrics.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/fingerprint.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/folder/summary_json.h"
 #include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
@@ -49,6 +52,20 @@ std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum =
     return estimate;
 }
 
+/// Returns the index of the good class in the run in \p runFolder if the metric needs it, and otherwise 0.
+Result<int> readGoodClass(const Scenario& scenario, const std::string& runFolder)
+{
+    if (scenario.evaluation.metric != Metric::detectionRate) {
+        return 0;
+    }
+    if (const std::optional<SummaryFile> file = readSummaryFile(runFolder)) {
+        if (const std::optional<int> good = findGoodClass(file->classNames, scenario.dataset.import->goodClass)) {
+            return *good;
+        }
+    }
+    return error(GOSSIP_TEXT("%1 is damaged: %2"), {runFolder, "summary.json"});
+}
+
 /// Reads how the score of each run depends on the single test samples.
 Result<void> readScores(const ComparisonPlan& plan, const VariantRows& rows, const std::string& folder,
                         VariantEvidence& evidence)
@@ -66,8 +83,9 @@ Result<void> readScores(const ComparisonPlan& plan, const VariantRows& rows, con
         }
         evidence.testLabels = models.front().test.labels;
         evidence.testSet = data::DatasetFingerprint::testSamplesIn(row->data);
+        GOSSIP_TRY_ASSIGN(const int good, readGoodClass(plan.firstScenario, runFolder));
         for (const ModelPredictions& model : models) {
-            addScaled(evidence.scores[row->seed], measureScore(model.test, plan.firstScenario.evaluation.metric),
+            addScaled(evidence.scores[row->seed], measureScore(model.test, plan.firstScenario.evaluation.metric, good),
                       1.0 / double(models.size()));
         }
     }

@@ -63,6 +63,9 @@ struct SplitSpec {
     Answer keepSimilarTogether = Answer::unanswered;
     /// For tables: whether the rows are in time order. If so, the last rows of each site are tested.
     Answer isInTimeOrder = Answer::unanswered;
+    /// If it is not 0, the run is that fold of a study, counted from 1. It then has the test set and the model of that
+    /// fold; see study_fold.h.
+    int fold = 0;
 };
 
 /// Parameters of the synthetic dataset "surface".

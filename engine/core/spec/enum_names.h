@@ -75,8 +75,10 @@ struct EnumNames<PointsShape> {
 
 template <>
 struct EnumNames<Metric> {
-    static constexpr std::array<std::pair<Metric, const char*>, 2> kAll{
-        {{Metric::accuracy, "accuracy"}, {Metric::balancedAccuracy, "balanced_accuracy"}}};
+    static constexpr std::array<std::pair<Metric, const char*>, 3> kAll{
+        {{Metric::accuracy, "accuracy"},
+         {Metric::balancedAccuracy, "balanced_accuracy"},
+         {Metric::detectionRate, "detection_rate"}}};
 };
 
 template <>

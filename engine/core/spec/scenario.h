@@ -26,8 +26,9 @@ enum class Workload { training, averaging, randomWalk };
 /// The initial values for averaging: independent normal ones, a high one at the first worker, two opposed halves, or
 /// values that rise evenly from the first worker to the last.
 enum class StartPattern { random, spike, camps, ramp };
-/// Balanced accuracy is the mean of the recalls of the classes.
-enum class Metric { accuracy, balancedAccuracy };
+/// Balanced accuracy is the mean of the recalls of the classes. The detection rate is the share of the defects that a
+/// model finds at EvaluationSpec::falseAlarmRate.
+enum class Metric { accuracy, balancedAccuracy, detectionRate };
 /// Whether a run takes place in real time on one PC, in simulated time, or in real time on several PCs.
 enum class Clock { live, simulated, distributed };
 /// Where the models of a distributed run are evaluated: by an observer, which records the run and has no workers of its
@@ -60,6 +61,7 @@ struct EvaluationSpec {
     int samples = 500;    ///< The number of test samples during the run; 0 uses all, as the final evaluation does.
     double goal = 0.8;    ///< Target accuracy (0 to 1) that is plotted and timed but does not stop the run.
     Metric metric = Metric::accuracy;  ///< The metric used for target accuracies and comparisons.
+    double falseAlarmRate = 0.05;      ///< For Metric::detectionRate: the share of good parts that may be rejected.
 };
 
 /// The largest number of members (PCs and observers) of a distributed cluster.

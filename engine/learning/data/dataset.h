@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <future>
 #include <memory>
 #include <optional>
 #include <span>
@@ -153,6 +154,12 @@ struct LabeledSamples {
     }
 };
 
+/// What a study has measured on the training samples of one site, and applies to all samples of that site.
+struct SiteNorms {
+    data::SiteScaling scaling = {};                            ///< For a table: its nominal values.
+    std::shared_ptr<const data::PatchGaussian> gaussian = {};  ///< For images with a backbone and a good class.
+};
+
 /// A complete dataset in memory. It is immutable once shared and can then be read from any thread.
 struct Dataset {
     std::string id;  ///< The id in the scenario, such as "fashion-mnist".
@@ -180,9 +187,13 @@ struct Dataset {
     /// are a backbone's patches; see addFeatures(). In a study, a table's row is followed by a copy that its site has
     /// standardized; TableInput::nominal says why.
     std::shared_ptr<const Dataset> features = {};
-    /// For such a table: the statistics of all training rows, followed by those of the first site.
+    /// For such a table: the statistics of all training rows.
     data::Standardization tableScaling = {};
     ViewRule views = {};
+    std::vector<SiteNorms> siteNorms = {};  ///< For a fold of a study: one for each of `groupNames`. Otherwise none.
+    /// If the sites have pooled their Gaussians: the same samples with those that each site can fit by itself. They are
+    /// computed when they are first asked for.
+    std::shared_future<std::shared_ptr<const Dataset>> withoutPooling = {};
 
     /// Returns what the trained layers read: the features if there are any, and otherwise the samples themselves.
     [[nodiscard]] const Dataset& modelInputs() const { return features ? *features : *this; }

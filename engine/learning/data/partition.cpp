@@ -385,7 +385,10 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dat
     case PartitionKind::quantity:
         return partitionByQuantity(spec.exponent, labels.size(), workers, random);
     case PartitionKind::groups:
-        return partitionByGroups(scenario, dataset, workers, random);
+        if (dataset.siteNorms.empty()) {
+            return partitionByGroups(scenario, dataset, workers, random);
+        }
+        [[fallthrough]];  // A study has made the groups into sites.
     case PartitionKind::sites:
         return partitionBySites(scenario.workers.groups, sitesOfTrainingSamples(dataset),
                                 indicesByClass(labels, classes, random), workers);

@@ -31,6 +31,22 @@ struct Mistake {
     bool operator==(const Mistake&) const = default;
 };
 
+/// A model's answer for one part, which is that for its worst view.
+struct PartAnswer {
+    std::uint32_t sample = 0;  ///< The index of that view in its split.
+    int truth = 0;             ///< The part is defective if any of its views is.
+    int predicted = 0;         ///< The good class or, above the threshold, the most probable defect.
+    double score = 0.0;        ///< See defectScore().
+};
+
+/// How a model does when its threshold is set to a rate of false alarms; see detection.h.
+struct Detection {
+    double rate = 0.0;  ///< The share of the defective parts that are rejected, or 0 if there are none.
+    int goodClass = 0;
+    std::vector<std::optional<double>> thresholds = {};  ///< By site. A site without a good part has none.
+    std::vector<PartAnswer> parts = {};                  ///< Those of the sites with a threshold, in a fixed order.
+};
+
 /// The result of evaluating one model on test images.
 struct Evaluation {
     double loss = 0.0;  ///< Mean cross-entropy, in nats.
@@ -41,10 +57,13 @@ struct Evaluation {
     std::vector<float> probabilities = {};  ///< If requested: a row-major matrix of evaluated samples × classes.
     /// If requested: the sample that each row of `probabilities` belongs to.
     std::vector<std::uint32_t> sampleIndices = {};
+    /// Set for Metric::detectionRate. The accuracies, the confusion matrix and the mistakes are then those of its
+    /// parts.
+    std::optional<Detection> detection = {};
 };
 
 /// Returns the score that follows from a confusion matrix, indexed by true and then predicted class. Classes without
-/// samples do not count, and a matrix without samples scores 0.
+/// samples do not count, and a matrix without samples scores 0. The metric must be one of the two accuracies.
 double scoreOf(const std::vector<std::vector<std::uint64_t>>& confusion, Metric metric);
 
 }  // namespace gossip

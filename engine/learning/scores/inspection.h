@@ -17,7 +17,7 @@ namespace gossip {
 /// The decision rule that accompanies an inspection model.
 struct InspectionRule {
     std::string goodClass;
-    /// A piece is rejected if its defectScore() is at least this value. Only a study sets one. Without it, a piece is
+    /// A piece is rejected if its defectScore() is at least this value. See Calibration. Without it, a piece is
     /// rejected unless the good class is the most probable.
     std::optional<double> threshold = {};
 };

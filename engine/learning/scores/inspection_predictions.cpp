@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Per-image analysis of predictions: misclassifications and accuracy per site.
+#include "engine/learning/scores/detection.h"
 #include "engine/learning/scores/evaluation.h"
 #include "engine/learning/scores/inspection.h"
 
@@ -35,13 +36,53 @@ private:
     std::size_t m_classes = 0;
 };
 
+std::vector<SiteScore> siteDetectionRates(const Detection& detection, const Dataset& dataset)
+{
+    std::vector<std::vector<PartAnswer>> defects(dataset.groupNames.size());
+    for (const PartAnswer& part : detection.parts) {
+        if (part.truth != detection.goodClass) {
+            defects[dataset.test.groups[part.sample]].push_back(part);
+        }
+    }
+    std::vector<SiteScore> scores;
+    for (std::size_t site = 0; site < defects.size(); ++site) {
+        if (!defects[site].empty()) {
+            const double rate = detectionRateOf(defects[site], detection.goodClass);
+            scores.push_back({dataset.groupNames[site], rate, defects[site].size()});
+        }
+    }
+    return scores;
+}
+
+/// Returns the answer for each sample or, with a threshold, for each part.
+std::vector<Mistake> answersOf(const Evaluation& evaluation, const LabeledSamples& images)
+{
+    std::vector<Mistake> answers;
+    if (evaluation.detection) {
+        for (const PartAnswer& part : evaluation.detection->parts) {
+            answers.push_back({part.sample, part.truth, part.predicted});
+        }
+        return answers;
+    }
+    const PredictionView predictions(evaluation);
+    for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
+        const std::uint32_t image = evaluation.sampleIndices[row];
+        answers.push_back({image, images.labels[image], predictions.predictedClass(row)});
+    }
+    return answers;
+}
+
 }  // namespace
 
 std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset, Metric metric)
 {
     const LabeledSamples& test = dataset.test;
-    if (test.groups.size() < test.count()) {
+    const bool hasOneUnnamedSite = dataset.siteNorms.size() == 1;
+    if (test.groups.size() < test.count() || hasOneUnnamedSite) {
         return {};
+    }
+    if (evaluation.detection) {
+        return siteDetectionRates(*evaluation.detection, dataset);
     }
     std::vector<std::vector<std::size_t>> rowsOfSite(dataset.groupNames.size());
     for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
@@ -68,14 +109,15 @@ std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& d
 std::vector<ConfidentMistake> mistakesByConfidence(const Evaluation& evaluation, const LabeledSamples& images)
 {
     const PredictionView predictions(evaluation);
-    std::vector<ConfidentMistake> found;
+    std::vector<std::size_t> rowOfImage(images.count());
     for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
-        const std::uint32_t image = evaluation.sampleIndices[row];
-        const int truth = images.labels[image];
-        const int predicted = predictions.predictedClass(row);
-        const float probability = predictions.probability(row, predicted);
-        if (predicted != truth && std::isfinite(probability)) {
-            found.push_back({{image, truth, predicted}, probability});
+        rowOfImage[evaluation.sampleIndices[row]] = row;
+    }
+    std::vector<ConfidentMistake> found;
+    for (const Mistake& answer : answersOf(evaluation, images)) {
+        const float probability = predictions.probability(rowOfImage[answer.image], answer.predicted);
+        if (answer.predicted != answer.truth && std::isfinite(probability)) {
+            found.push_back({answer, probability});
         }
     }
     std::stable_sort(found.begin(), found.end(),

@@ -8,6 +8,7 @@
 #include "engine/remote/session/snapshot_collector.h"
 #include "engine/remote/session/status_reports.h"
 #include "engine/run/evaluation_interval.h"
+#include "engine/study/study_network.h"
 
 #include <algorithm>
 #include <utility>
@@ -340,7 +341,6 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
 /// al. 2013), and a site waits for its link instead of skipping pushes. A fault then costs time, but not accuracy.
 void DistributedSession::keepSitesAbreast()
 {
-    constexpr std::uint64_t kMaxLeadSteps = 30;  // This covers the age of a report that the leader has passed on.
     const int ownWorker = m_role.rank;
     const std::vector<std::uint64_t> steps = m_run->group().directory().steps();
     const std::uint64_t allowed = std::min(stepsPerSite(sharedScenario()), std::ranges::min(steps) + kMaxLeadSteps);

@@ -8,6 +8,7 @@
 #include "engine/learning/nn/table_data.h"
 #include "engine/remote/session/distributed_run.h"
 #include "engine/scenario/parser.h"
+#include "engine/study/study_network.h"
 
 #include <algorithm>
 
@@ -389,8 +390,6 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
 
 Result<std::unique_ptr<NodeSite::GossipRun>> NodeSite::startGossipRun(const Study& study, int fold)
 {
-    // A site learns from the reports how far the others are; see DistributedSession::keepSitesAbreast().
-    constexpr double kReportEveryMs = 100.0;
     const DatasetPtr data = m_folds.trainingSet(fold);
     FoldProfile profile = profileFold(*data);
     profile.process = m_network.process();
@@ -401,7 +400,7 @@ Result<std::unique_ptr<NodeSite::GossipRun>> NodeSite::startGossipRun(const Stud
     }
     Scenario scenario = trainingScenario(study, {StudyArm::gossip, fold}, m_self);
     scenario.dataset.partition = {};
-    scenario.nodes.heartbeatMs = kReportEveryMs;
+    scenario.nodes.heartbeatMs = kStudyReportEveryMs;
     // A run of a study has no observer, so each site evaluates its own model.
     scenario.nodes.evaluation = Evaluator::local;
     GOSSIP_TRY_ASSIGN(Scenario distributed, makeDistributedScenario(scenario, scenario.workers.names));

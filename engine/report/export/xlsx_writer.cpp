@@ -170,6 +170,9 @@ std::vector<const char*> scoreColumns(Metric metric)
     if (metric == Metric::balancedAccuracy) {
         return {"balanced_accuracy", "worker_balanced_accuracy_min", "averaged_model_balanced_accuracy"};
     }
+    if (metric == Metric::detectionRate) {
+        return {"detection_rate", "worker_detection_rate_min", "averaged_model_detection_rate"};
+    }
     return {"test_accuracy", "worker_accuracy_min", "averaged_model_accuracy"};
 }
 

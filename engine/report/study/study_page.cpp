@@ -132,6 +132,9 @@ StudyPage::Fact trafficFact(const Study& study)
     }
     const char* meaning = study.data.isTable ? GOSSIP_TEXT("sent in all; the rows (%1) stay")
                                              : GOSSIP_TEXT("sent in all; the images (%1) stay");
+    if (study.data.sourceBytes < study::bytesOfWholeStudy(study)) {
+        meaning = GOSSIP_TEXT("sent in all; copying the data (%1) is less, where allowed");
+    }
     return {sent, {meaning, {formatBytes(study.data.sourceBytes)}}};
 }
 
@@ -161,6 +164,10 @@ std::vector<StudyPage::Fact> studyFacts(const Study& study)
         facts.push_back(trafficFact(study));
     }
     facts.push_back({roundedStudyDuration(study.seconds), {GOSSIP_TEXT("for the whole study"), {}}});
+    if (study.network) {
+        facts.push_back(
+            {roundedStudyDuration(study.network->trainingS), {GOSSIP_TEXT("for one training on your network"), {}}});
+    }
     if (const std::optional<double> cost = study.costAt(study.mainArm(), study.defaultPoint())) {
         facts.push_back(costFact(*cost, study.prices));
     }

@@ -480,6 +480,13 @@ LocalizedText networkEvidence(const Study& study)
         sentences.add(GOSSIP_TEXT("The traffic includes a sum over each site’s good images, "
                                   "from which the shared model learns what is usual."));
     }
+    if (study.network) {
+        const MeasuredNetwork& network = study.network->measured;
+        const std::string bandwidth = network.bandwidthMbps > 0.0 ? formatSignificant(network.bandwidthMbps, 3) : "∞";
+        sentences.add(GOSSIP_TEXT("The time on your network is calculated for a round trip of %1 ms, %2 ping loss and "
+                                  "%3 Mbit/s. It leaves out reading the data."),
+                      {formatSignificant(network.roundTripMs, 3), formatCompactPercent(network.pingLoss), bandwidth});
+    }
     return sentences.text();
 }
 

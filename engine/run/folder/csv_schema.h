@@ -40,7 +40,7 @@ template <class Row>
 struct CsvSchema {
     const char* fileName;
     std::vector<CsvColumn<Row>> columns;
-    std::size_t addedColumns = 0;  ///< How many of the last columns the files of version 3 lack.
+    std::size_t addedColumns = 0;  ///< How many of the last columns older files may lack.
 
     [[nodiscard]] std::vector<std::string> columnNames() const
     {
@@ -81,8 +81,8 @@ struct CsvSchema {
     [[nodiscard]] std::optional<CsvSchema> forHeader(const std::vector<std::string>& header) const
     {
         CsvSchema found = *this;
-        if (header.size() < columns.size()) {
-            found.columns.erase(found.columns.end() - std::ptrdiff_t(addedColumns), found.columns.end());
+        if (header.size() < columns.size() && header.size() + addedColumns >= columns.size()) {
+            found.columns.erase(found.columns.begin() + std::ssize(header), found.columns.end());
         }
         return header == found.columnNames() ? std::optional(found) : std::nullopt;
     }

@@ -12,6 +12,7 @@
 namespace gossip {
 
 /// The answers of one model on one split. The vectors have one entry per sample, ordered by the sample's index.
+/// For Metric::detectionRate, they have one for each of Detection::parts instead.
 struct SplitPredictions {
     std::vector<std::uint16_t> labels;  ///< The true classes.
     std::vector<std::uint16_t> predicted;

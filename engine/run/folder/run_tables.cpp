@@ -99,8 +99,11 @@ const CsvSchema<MetricsRow>& metricsTable()
                     {"worker_balanced_accuracy_min", &MetricsRow::workerBalancedAccuracyMin},
                     {"averaged_model_balanced_accuracy", &MetricsRow::averagedBalancedAccuracy},
                     {"repeats_scores", &MetricsRow::repeatsScores},
-                    {"payload_bytes", &MetricsRow::payloadBytes}},
-        .addedColumns = 1};
+                    {"payload_bytes", &MetricsRow::payloadBytes},
+                    {"detection_rate", &MetricsRow::detectionRate},
+                    {"worker_detection_rate_min", &MetricsRow::workerDetectionRateMin},
+                    {"averaged_model_detection_rate", &MetricsRow::averagedDetectionRate}},
+        .addedColumns = 4};
     return table;
 }
 
@@ -129,7 +132,9 @@ const CsvSchema<WorkerRow>& workersTable()
                                                         {"test_accuracy", &WorkerRow::testAccuracy},
                                                         {"probability", &WorkerRow::probability},
                                                         {"value", &WorkerRow::value},
-                                                        {"balanced_accuracy", &WorkerRow::balancedAccuracy}}};
+                                                        {"balanced_accuracy", &WorkerRow::balancedAccuracy},
+                                                        {"detection_rate", &WorkerRow::detectionRate}},
+                                            .addedColumns = 1};
     return table;
 }
 
@@ -150,7 +155,9 @@ const CsvSchema<GroupRow>& groupsTable()
                                                        {"group", &GroupRow::group},
                                                        groupMembersColumn("workers"),
                                                        {"test_accuracy", &GroupRow::testAccuracy},
-                                                       {"balanced_accuracy", &GroupRow::balancedAccuracy}}};
+                                                       {"balanced_accuracy", &GroupRow::balancedAccuracy},
+                                                       {"detection_rate", &GroupRow::detectionRate}},
+                                           .addedColumns = 1};
     return table;
 }
 

@@ -130,6 +130,9 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
     if (scenario.workload != Workload::training || hasWorkerWithSeveralSites(scenario.workers)) {
         return std::nullopt;
     }
+    if (scenario.evaluation.metric == Metric::detectionRate) {
+        return std::nullopt;  // A site can reject a defect whose kind it has never seen.
+    }
     const PartitionKind partition = scenario.dataset.partition.kind;
     if (partition == PartitionKind::sites && dataset) {
         return accuracyLimitBySites(scenario, *dataset);

@@ -10,39 +10,60 @@
 
 namespace gossip {
 
+namespace {
+
+template <class Value>
+Value choiceFor(Metric metric, Value accuracy, Value balancedAccuracy, Value detectionRate)
+{
+    switch (metric) {
+    case Metric::balancedAccuracy:
+        return balancedAccuracy;
+    case Metric::detectionRate:
+        return detectionRate;
+    case Metric::accuracy:
+        break;
+    }
+    return accuracy;
+}
+
+}  // namespace
+
 const char* metricName(Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? GOSSIP_TEXT("balanced accuracy") : GOSSIP_TEXT("accuracy");
+    return choiceFor<const char*>(metric, GOSSIP_TEXT("accuracy"), GOSSIP_TEXT("balanced accuracy"),
+                                  GOSSIP_TEXT("detection rate"));
 }
 
 const char* metricTitle(Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? GOSSIP_TEXT("Balanced accuracy") : GOSSIP_TEXT("Accuracy");
+    return choiceFor<const char*>(metric, GOSSIP_TEXT("Accuracy"), GOSSIP_TEXT("Balanced accuracy"),
+                                  GOSSIP_TEXT("Detection rate"));
 }
 
 double scoreOf(const Evaluation& evaluation, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? evaluation.balancedAccuracy : evaluation.accuracy;
+    const double detectionRate = evaluation.detection ? evaluation.detection->rate : 0.0;
+    return choiceFor(metric, evaluation.accuracy, evaluation.balancedAccuracy, detectionRate);
 }
 
 std::optional<double> scoreOf(const MetricsRow& row, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? row.balancedAccuracy : row.testAccuracy;
+    return choiceFor(metric, row.testAccuracy, row.balancedAccuracy, row.detectionRate);
 }
 
 std::optional<double> scoreOf(const WorkerRow& row, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? row.balancedAccuracy : row.testAccuracy;
+    return choiceFor(metric, row.testAccuracy, row.balancedAccuracy, row.detectionRate);
 }
 
 std::optional<double> averagedScore(const MetricsRow& row, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? row.averagedBalancedAccuracy : row.averagedAccuracy;
+    return choiceFor(metric, row.averagedAccuracy, row.averagedBalancedAccuracy, row.averagedDetectionRate);
 }
 
 std::optional<double> lowestLocalScore(const MetricsRow& row, Metric metric)
 {
-    return metric == Metric::balancedAccuracy ? row.workerBalancedAccuracyMin : row.workerAccuracyMin;
+    return choiceFor(metric, row.workerAccuracyMin, row.workerBalancedAccuracyMin, row.workerDetectionRateMin);
 }
 
 std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summary)
@@ -57,6 +78,13 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
     score.value = *value;
     score.lowest = lowestLocalScore(last, score.metric);
     score.averaged = averagedScore(last, score.metric);
+    if (score.metric == Metric::detectionRate) {  // It does not ask which kind a defect is.
+        if (const std::optional<Proportion> misses = inspectionErrorsOf(scenario, summary).misses) {
+            score.samples = misses->total;
+            score.interval = wilsonInterval(score.value, double(score.samples));
+        }
+        return score;
+    }
     score.otherValue = scoreOf(last, score.otherMetric());
     // A mean over models varies from sample to sample at most as much as one model with the same recalls does.
     std::vector<std::pair<double, double>> counts;  // Per class: the correct answers and the samples.

@@ -10,7 +10,8 @@ MetricsRow withScoresOf(MetricsRow row, const MetricsRow& source)
     for (const auto score :
          {&MetricsRow::testLoss, &MetricsRow::testAccuracy, &MetricsRow::balancedAccuracy,
           &MetricsRow::workerAccuracyMin, &MetricsRow::workerBalancedAccuracyMin, &MetricsRow::averagedAccuracy,
-          &MetricsRow::averagedBalancedAccuracy, &MetricsRow::validationScore}) {
+          &MetricsRow::averagedBalancedAccuracy, &MetricsRow::detectionRate, &MetricsRow::workerDetectionRateMin,
+          &MetricsRow::averagedDetectionRate, &MetricsRow::validationScore}) {
         row.*score = source.*score;
     }
     row.repeatsScores = false;

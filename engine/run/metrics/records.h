@@ -53,6 +53,9 @@ struct MetricsRow {
     std::optional<double> valueMean;
     std::optional<double> workerBalancedAccuracyMin;
     std::optional<double> averagedBalancedAccuracy;
+    std::optional<double> detectionRate;  ///< This and the next two are measured only for Metric::detectionRate.
+    std::optional<double> workerDetectionRateMin;
+    std::optional<double> averagedDetectionRate;
     /// `evaluation.metric` on the validation set, if the data have one. Models and settings are selected by it.
     std::optional<double> validationScore;
     /// `evaluation.metric` of the models that the running averages hide; see RunOptions::testsLatestModels. It is
@@ -91,6 +94,7 @@ struct WorkerRow {
     /// False for a Byzantine worker, whose model enters no mean score as long as an honest worker is alive. It is not
     /// written to the file.
     bool isScored = true;
+    std::optional<double> detectionRate = {};  ///< Measured only for Metric::detectionRate.
 };
 
 /// One row of groups.csv: a set of workers that can currently reach each other, and the mean over their local models.
@@ -100,6 +104,7 @@ struct GroupRow {
     std::vector<int> workers;
     std::optional<double> testAccuracy = {};      ///< Unset if none of its workers was evaluated.
     std::optional<double> balancedAccuracy = {};  ///< The mean of the per-class recalls.
+    std::optional<double> detectionRate = {};
 };
 
 /// The distribution of the total sum-weight in a distributed run. The four parts add up to 1.
@@ -267,7 +272,8 @@ struct Summary {
     /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
     std::string data;
     int threads = 0;
-    /// Centralized training first uploads the source files. The time and traffic to the target include this.
+    /// What is sent before the training: the source files for centralized training, and otherwise the sums from which
+    /// the sites of a study pool their Gaussian. The time and traffic to the target include this.
     Transfer dataUpload;
     /// What it takes to form the output model after the run. No other time or traffic includes this.
     Transfer finalAveraging;

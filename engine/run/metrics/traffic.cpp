@@ -9,6 +9,7 @@
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/learning/backbone/patch_gaussian.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/nn/model_catalog.h"
 
@@ -106,6 +107,18 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
     const double attempts = 1.0 / (1.0 - std::min(network.loss, kMaxLoss));
     const double bytes = 2.0 * attempts * others * messageTrafficBytes(model);
     return {.seconds = 2.0 * attempts * std::min(ringS, starS), .bytes = std::uint64_t(std::llround(bytes))};
+}
+
+Transfer gaussianPooling(const NetworkSpec& network, int sites, int features)
+{
+    if (sites < 2) {
+        return {};
+    }
+    // The PC that adds the sums is one of the sites, and sends nothing to itself.
+    const int others = sites - 1;
+    const auto sumBytes = double(CovarianceSum::bytes(features));
+    const double oneWayS = transferS(network, sumBytes, {.perReplica = others, .total = others});
+    return {2.0 * oneWayS, std::uint64_t(std::llround(2.0 * others * messageTrafficBytes(sumBytes)))};
 }
 
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)

@@ -5,6 +5,7 @@
 #include "engine/learning/data/batches.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/nn/net.h"
+#include "engine/learning/scores/detection.h"
 
 #include <cstdint>
 #include <memory>
@@ -70,8 +71,9 @@ struct TrainingData {
     data::WorkerParts parts;  ///< One shard per worker.
     /// Stratified order of the test samples: every prefix has the class proportions of the whole set.
     std::vector<std::uint32_t> testOrder;
-    std::vector<std::uint32_t> validationOrder;   ///< The same for the validation split.
-    std::size_t samplesPerEpoch = labels.size();  ///< Includes the samples held by other processes.
+    std::vector<std::uint32_t> validationOrder;       ///< The same for the validation split.
+    std::size_t samplesPerEpoch = labels.size();      ///< Includes the samples held by other processes.
+    std::optional<DetectionSettings> detection = {};  ///< Set for Metric::detectionRate.
 };
 
 /// Creates the factory for the scenario's workload.

@@ -274,6 +274,11 @@ void addSplitKeys(const Rows& rows)
                GOSSIP_TEXT("Fraction of each class that is held out for testing, unless the data defines the split."))
         .percent()
         .onlyIf(hasUserData());
+    rows.number("dataset.split.fold", GOSSIP_MEMBER(dataset.split.fold), 0, 5)
+        .texts(GOSSIP_TEXT("Fold of a study"),
+               GOSSIP_TEXT("Trains the model of a study, and tests it on this fold of the study. 0 trains a plain "
+                           "classifier on the usual split."))
+        .onlyIf(trainsModel());
     rows.number("dataset.split.validation_share", GOSSIP_MEMBER(dataset.split.validationShare), 0, 0.5)
         .texts(GOSSIP_TEXT("Validation fraction"),
                GOSSIP_TEXT("Fraction of the training data that is held out for validation. It is used to check the "

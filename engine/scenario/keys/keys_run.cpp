@@ -176,11 +176,22 @@ void addEvaluationKeys(const Rows& rows)
         .percent()
         .onlyIf(trainsModel());
     rows.choice("evaluation.metric", GOSSIP_MEMBER(evaluation.metric))
-        .texts(GOSSIP_TEXT("Evaluation metric"),
-               GOSSIP_TEXT("Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the "
-                           "mean recall over the classes, so rare classes count as much as frequent ones."))
-        .labels({{"accuracy", GOSSIP_TEXT("accuracy")}, {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")}})
+        .texts(
+            GOSSIP_TEXT("Evaluation metric"),
+            GOSSIP_TEXT("Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the "
+                        "mean recall over the classes, so rare classes count as much as frequent ones. The detection "
+                        "rate is the share of the defects that are found at a given rate of false alarms."))
+        .labels({{"accuracy", GOSSIP_TEXT("accuracy")},
+                 {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")},
+                 {"detection_rate", GOSSIP_TEXT("detection rate")}})
         .onlyIf(trainsModel());
+    rows.number("evaluation.false_alarm_rate", GOSSIP_MEMBER(evaluation.falseAlarmRate), 0.001, 0.5)
+        .texts(GOSSIP_TEXT("False alarms"), GOSSIP_TEXT("The share of good parts that a model may reject. Its "
+                                                        "threshold is set to that on the good test samples."))
+        .percent()
+        .onlyIf(trainsModel())
+        .onlyIf(keyIs("evaluation.metric", {"detection_rate"}))
+        .reported(Reported::always);
     rows.number("checkpoint.every_s", GOSSIP_MEMBER(checkpointEveryS), 0, 86400)
         .texts(GOSSIP_TEXT("Checkpoint interval"),
                GOSSIP_TEXT("Wall-clock time between checkpoints, from which an interrupted run can be resumed. 0 saves "

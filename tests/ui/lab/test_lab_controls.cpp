@@ -2,13 +2,13 @@
 // Labels: threads
 #include "engine/exchange/protocols/registration.h"
 #include "tests/ui/support/user.h"
+#include "ui/common/forms/network_dialog.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_session.h"
-#include "ui/lab/settings/network_dialog.h"
 
 #include <QClipboard>
 #include <QDialog>
@@ -133,7 +133,7 @@ private Q_SLOTS:
     {
         LabSession lab(m_loader);
         lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "clock=simulated"}));
-        NetworkDialog dialog(lab, nullptr);
+        NetworkDialog dialog(lab.networkTarget(), nullptr);
         dialog.show();
         auto& roundTrip = user::control<QLineEdit>(dialog, "Round trip");
         auto& loss = user::control<QLineEdit>(dialog, "Ping loss");
@@ -170,7 +170,7 @@ private Q_SLOTS:
         LabSession lab(m_loader);
         lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "workers.step_ms=5000"}));
         const auto stepMsAfterApply = [&lab](const QString& typed = {}) {
-            NetworkDialog dialog(lab, nullptr);
+            NetworkDialog dialog(lab.networkTarget(), nullptr);
             dialog.show();
             if (!typed.isEmpty()) {
                 user::control<QLineEdit>(dialog, "Step time").setText(typed);

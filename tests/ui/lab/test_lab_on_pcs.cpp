@@ -4,13 +4,13 @@
 #include "tests/support/run_files.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/cluster/node_session.h"
+#include "ui/common/forms/network_dialog.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
-#include "ui/lab/settings/network_dialog.h"
 
 #include <QPushButton>
 #include <QSettings>
@@ -195,7 +195,7 @@ private Q_SLOTS:
         load("playground", {"network.latency_ms=4000"});
         LabSession& lab = m_leader->lab;
         QTRY_VERIFY_WITH_TIMEOUT(lab.pcs().slowestRoundTripMs(), kPatienceMs);
-        NetworkDialog dialog(lab, nullptr);
+        NetworkDialog dialog(lab.networkTarget(), nullptr);
         dialog.show();
         dialog.accept();
         QTRY_VERIFY_WITH_TIMEOUT(!dialog.isVisible(), kPatienceMs);

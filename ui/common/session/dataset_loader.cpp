@@ -27,7 +27,7 @@ gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::Scenario& s
     GOSSIP_TRY_ASSIGN(gossip::DatasetPtr data, load(scenario.dataset, progress));
     GOSSIP_TRY_ASSIGN(data, gossip::datasets::withFeatures(data, scenario.model, progress));
     store(scenario.dataset, data);
-    return data;
+    return gossip::datasets::prepareForRun(data, scenario, progress);
 }
 
 gossip::DatasetPtr DatasetLoader::cached(const gossip::DatasetSpec& spec)

@@ -19,7 +19,7 @@ public:
     /// \param progress  Called on the calling thread with the fraction loaded; returning false cancels loading.
     gossip::Result<gossip::DatasetPtr> load(const gossip::DatasetSpec& spec,
                                             const gossip::datasets::LoadProgress& progress);
-    /// Loads the dataset of \p scenario with the features that its model needs.
+    /// Loads the dataset of \p scenario as its run needs it; see datasets::prepareForRun().
     gossip::Result<gossip::DatasetPtr> load(const gossip::Scenario& scenario,
                                             const gossip::datasets::LoadProgress& progress);
 

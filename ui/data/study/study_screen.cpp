@@ -3,6 +3,7 @@
 
 #include "engine/report/report.h"
 #include "engine/study/more_detail.h"
+#include "engine/study/study_fold.h"
 #include "ui/common/cluster/node_list.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
@@ -51,6 +52,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
       m_pcs(new NodeList(session.pcs(), false)),
       m_askAgain(new QPushButton(tr("Ask the other PCs again"))),
       m_watch(new QPushButton(tr("Watch it train"))),
+      m_network(NetworkDialog::makeLink([&session] { return session.study().networkTarget(); }, this)),
       m_repeat(new QPushButton(tr("Repeat with a neural network"))),
       m_detail(new QPushButton),
       m_review(new QPushButton(tr("Review"))),
@@ -62,7 +64,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
            "takes about five times as long per image. This study stays in File ▸ Recent."));
     setRole(m_report, "primary");
     m_watch->setToolTip(
-        tr("Repeats the gossip training in the Lab with the study's settings. The study's results do not change."));
+        tr("Replays the study's first fold in the Lab, where you can change it. The study's results do not change."));
     m_repeat->setToolTip(tr("Starts another study that trains a whole network. It takes longer, and is better on some "
                             "data. This study stays in File ▸ Recent."));
     m_report->setToolTip(tr("Writes a report for management or an Excel workbook. Its first page is this page."));
@@ -73,6 +75,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     parts.body->addWidget(m_pcs);
     parts.body->addStretch(1);
     parts.footer->addWidget(m_watch);
+    parts.footer->addWidget(m_network);
     parts.footer->addWidget(m_repeat);
     parts.footer->addWidget(m_detail);
     parts.footer->addWidget(new StudyProgress(session.study(), session.pcs()), 1);
@@ -108,7 +111,9 @@ void StudyScreen::refresh()
     showTextOrHide(m_failure, shown.failure());
     refreshPcs();
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
-    m_watch->setEnabled(hasResults && !shown.isActive());
+    const bool canReplay = hasResults && !shown.isActive() && firstFoldScenario(*shown.study());
+    m_watch->setEnabled(canReplay);
+    m_network->setVisible(canReplay && shown.study()->hasSites());
     m_repeat->setVisible(m_session.canRepeatWithNetwork());
     std::optional<Scenario> detailed;
     if (hasResults && !shown.isActive()) {

@@ -34,6 +34,7 @@ private:
     QWidget* m_pcs;
     QPushButton* m_askAgain;
     QPushButton* m_watch;
+    QPushButton* m_network;
     QPushButton* m_repeat;
     QPushButton* m_detail;
     QPushButton* m_review;

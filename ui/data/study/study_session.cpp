@@ -2,6 +2,8 @@
 #include "ui/data/study/study_session.h"
 
 #include "datasets/review/review.h"
+#include "engine/study/study_fold.h"
+#include "engine/study/study_network.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/runs_folder.h"
@@ -207,6 +209,20 @@ void StudySession::resumeOnPcs()
         m_folder = QDir::fromNativeSeparators(QString::fromStdString(m_pcs.status().approvedFolder));
     }
     run({}, true);
+}
+
+NetworkDialog::Target StudySession::networkTarget()
+{
+    const auto apply = [this](const MeasuredNetwork& network) {
+        return m_reading.startCancelable([this, path = m_folder, network](const std::stop_token&) {
+            return readFolder(path, setStudyNetwork(path.toStdString(), network));
+        });
+    };
+    return {.scenario = *firstFoldScenario(*study()),
+            .loader = &m_loader,
+            .apply = apply,
+            .hasAssumedStepTime = !study()->network,
+            .hasFixedWorkers = true};
 }
 
 void StudySession::setPrices(const ProductionAssumptions& prices)

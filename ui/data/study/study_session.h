@@ -7,6 +7,7 @@
 #include "engine/study/study_model.h"
 #include "ui/common/background_job.h"
 #include "ui/common/cluster/node_session.h"
+#include "ui/common/forms/network_dialog.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -75,6 +76,8 @@ public:
     void resumeOnPcs();  ///< Shows and resumes NodeStatus::approvedFolder. No study may be active.
     /// Stores \p prices in the study's folder, and computes the results again.
     void setPrices(const ProductionAssumptions& prices);
+    /// Lets "My network…" store Study::network. The study must have results and a firstFoldScenario().
+    [[nodiscard]] NetworkDialog::Target networkTarget();
 
 Q_SIGNALS:
     void replaced();  ///< The study has been closed, or another one started or opened. It is followed by changed().

@@ -10,7 +10,7 @@ namespace {
 
 bool hasPreview(const Scenario& scenario)
 {
-    return scenario.workload == Workload::training && scenario.dataset.path.empty();
+    return scenario.workload == Workload::training && scenario.dataset.path.empty() && scenario.dataset.split.fold == 0;
 }
 
 /// Returns null on failure, because starting a run reports the error.

@@ -98,6 +98,15 @@ void LabSession::connectHistory()
     connect(&m_recorder, &RunRecorder::lateRunFailed, &m_control, &RunSession::failed);
 }
 
+NetworkDialog::Target LabSession::networkTarget()
+{
+    return {.scenario = m_settings.scenario(),
+            .loader = &m_loader,
+            .apply = std::bind_front(&LabSettings::setNetwork, &m_settings),
+            .hasAssumedStepTime = m_settings.hasAssumedStepTime(),
+            .roundTripMs = m_pcs.slowestRoundTripMs()};
+}
+
 // --- Experiments ---
 
 void LabSession::load(const ScenarioDocument& experiment)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario_document.h"
+#include "ui/common/forms/network_dialog.h"
 #include "ui/lab/session/dataset_preview.h"
 #include "ui/lab/session/lab_lesson.h"
 #include "ui/lab/session/lab_pcs.h"
@@ -45,6 +46,7 @@ public:
     [[nodiscard]] RunHistory& history() { return m_history; }
     [[nodiscard]] const RunHistory& history() const { return m_history; }
     [[nodiscard]] const LabLesson& lesson() const { return m_lesson; }
+    [[nodiscard]] NetworkDialog::Target networkTarget();  ///< Lets "My network…" change settings().
 
     // --- Experiments ---
 

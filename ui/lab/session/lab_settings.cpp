@@ -6,6 +6,7 @@
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/scenario_validation.h"
+#include "engine/study/study_training.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/lab/session/examples.h"
@@ -258,11 +259,27 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
     return {};
 }
 
+Scenario LabSettings::withUsersNetwork(const Scenario& next) const
+{
+    if (dataIdOf(next) != dataIdOf(scenario()) ||
+        measuredNetworkOf(next) != measuredNetworkOf(experiment().scenario())) {
+        return next;
+    }
+    MeasuredNetwork network = measuredNetworkOf(scenario());
+    network.workers = next.workers.count;
+    if (network == measuredNetworkOf(next)) {
+        return next;
+    }
+    const Result<ScenarioDocument> kept = ScenarioDocument(next).with(settingsFor(network, next));
+    return kept ? kept->scenario() : next;
+}
+
 bool LabSettings::hasAssumedStepTime() const
 {
     const Scenario& loaded = experiment().scenario();
     const bool isDefault = loaded.workers.stepMs == gossip::scenario::defaultStepMs(Clock::simulated);
-    const bool isOurs = loaded.clock == Clock::live || isLabExample(loaded) || isDefault;
+    const bool isOurs =
+        loaded.clock == Clock::live || isLabExample(loaded) || isDefault || loaded.workers.stepMs == kStudyStepMs;
     const double stepMs = scenario().workers.stepMs;
     return scenario().workload == Workload::training && (stepMs == 0.0 || (isOurs && stepMs == loaded.workers.stepMs));
 }

@@ -44,6 +44,9 @@ public:
     QString setField(const std::string& path, const std::string& json);
     /// Like setField(), for all keys that describe \p network. On failure, none of them changes.
     QString setNetwork(const MeasuredNetwork& network);
+    /// Returns \p next with the network that the user has given the Lab for the same data, unless it brings another one
+    /// than the experiment that is loaded.
+    [[nodiscard]] Scenario withUsersNetwork(const Scenario& next) const;
     /// Returns true if the step time is not the user's: it is a slowed pace, an example's, the default, or none.
     [[nodiscard]] bool hasAssumedStepTime() const;
 

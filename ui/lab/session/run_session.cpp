@@ -375,12 +375,32 @@ void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
 
 // --- Settings and state ---
 
+/// A study trains for a few simulated seconds. This is the fastest of kPaces that leaves time to cause a fault.
+double RunSession::paceWithTimeToClick(const Scenario& scenario)
+{
+    constexpr double kMinRealS = 20.0;
+    if (scenario.stop.steps == 0) {
+        return 1.0;
+    }
+    const double durationS = double(scenario.stop.steps) / scenario.workers.count * scenario.workers.stepMs / 1000.0;
+    double chosen = kPaces.front();
+    for (const double pace : kPaces) {
+        if (durationS / pace >= kMinRealS) {
+            chosen = pace;
+        }
+    }
+    return chosen;
+}
+
 double RunSession::paceFor(const Scenario& scenario, bool isRace) const
 {
     constexpr double kMinWatchableS = 8.0;
     constexpr double kSlowMotion = 0.25;
     if (m_pace) {
         return *m_pace;
+    }
+    if (scenario.workload == Workload::training && scenario.dataset.split.fold > 0) {
+        return paceWithTimeToClick(scenario);
     }
     if (!isRace && !isLabExample(scenario) && !scenario.dataset.isPoints()) {
         return 0.0;

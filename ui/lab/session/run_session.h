@@ -10,6 +10,7 @@
 #include <QString>
 #include <QTimer>
 
+#include <array>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -72,6 +73,8 @@ public:
     /// Clears failure(), whose remedy does not apply to another scenario.
     void clearFailure() { setFailure({}); }
 
+    /// The limited paces that the user can choose, in ascending order.
+    static constexpr std::array kPaces{0.01, 0.05, 0.25, 1.0, 4.0, 16.0};
     /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
     /// setting carries over to later runs. Without one, paceFor() chooses.
     void setPace(std::optional<double> timesRealTime);
@@ -128,6 +131,7 @@ private:
 
     [[nodiscard]] LabPlace activePlace() const;
     void applyPace();
+    [[nodiscard]] static double paceWithTimeToClick(const Scenario& scenario);
     [[nodiscard]] LaunchRequest launchRequest(const ScenarioDocument& document) const;
     void launch(const std::shared_ptr<LaunchedSource>& launched);
     void load(const std::shared_ptr<RunSource>& next, const LoadHandler& onLoaded);

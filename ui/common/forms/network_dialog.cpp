@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/lab/settings/network_dialog.h"
+#include "ui/common/forms/network_dialog.h"
 
 #include "engine/run/run.h"
 #include "engine/scenario/key_labels.h"
@@ -12,7 +12,6 @@
 #include "ui/common/model/plain_label.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/session/lab_session.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>
@@ -95,9 +94,9 @@ QLineEdit* lineEditOf(const FieldEditor& field)
 
 }  // namespace
 
-NetworkDialog::NetworkDialog(LabSession& lab, QWidget* parent)
+NetworkDialog::NetworkDialog(Target target, QWidget* parent)
     : QDialog(parent),
-      m_lab(lab),
+      m_target(std::move(target)),
       m_pingStatus(makePlainLabel({}, "muted")),
       m_stepStatus(makePlainLabel({}, "muted")),
       m_refusal(makePlainLabel({}, "error"))
@@ -106,11 +105,11 @@ NetworkDialog::NetworkDialog(LabSession& lab, QWidget* parent)
     setMinimumWidth(kNetworkDialogWidth.rounded());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 20, 24, 16);
-    MeasuredNetwork network = measuredNetworkOf(lab.settings().scenario());
+    MeasuredNetwork network = measuredNetworkOf(m_target.scenario);
     QString advice = tr(
         "Send a few hundred pings over your slowest link, and paste the output; it serves all links. Ping covers both "
         "directions, so the Lab will show about half of its time and loss.");
-    if (const std::optional<double> measuredMs = lab.pcs().slowestRoundTripMs()) {
+    if (const std::optional<double> measuredMs = m_target.roundTripMs) {
         network.roundTripMs = std::round(10.0 * *measuredMs) / 10.0;
         advice = tr("The round trip was measured on the slowest link between the connected PCs. Add the loss that ping "
                     "prints there, and the bandwidth; these values serve all links.");
@@ -121,6 +120,7 @@ NetworkDialog::NetworkDialog(LabSession& lab, QWidget* parent)
     m_pingLoss = addField(pingLossField(), network.pingLoss);
     m_bandwidth = addField(describeKey("network.bandwidth_mbps"), network.bandwidthMbps);
     m_workers = addField(siteCountField(), network.workers);
+    m_workers->setHidden(m_target.hasFixedWorkers);
     m_stepTime = addField(stepTimeField(), network.stepMs);
     column->addWidget(m_stepStatus);
     column->addWidget(m_refusal);
@@ -133,13 +133,13 @@ NetworkDialog::NetworkDialog(LabSession& lab, QWidget* parent)
     m_roundTrip->editor()->setFocus(Qt::TabFocusReason);  // This reason selects the text, so that typing replaces it.
 }
 
-QPushButton* NetworkDialog::makeLink(LabSession& lab, QWidget* page)
+QPushButton* NetworkDialog::makeLink(std::function<Target()> target, QWidget* page)
 {
     auto* link = new QPushButton(tr("My network…"));
     setRole(link, "link");
     link->setToolTip(tr("Paste what ping prints between your sites, and enter their bandwidth."));
-    connect(link, &QPushButton::clicked, page, [&lab, page] {
-        auto* dialog = new NetworkDialog(lab, page);
+    connect(link, &QPushButton::clicked, page, [target = std::move(target), page] {
+        auto* dialog = new NetworkDialog(target(), page);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->open();
     });
@@ -210,15 +210,15 @@ void NetworkDialog::takePingOutput(const QString& text)
 /// The measured time replaces only one that the user has not given.
 void NetworkDialog::measureStepTime()
 {
-    const Scenario scenario = m_lab.settings().scenario();
+    const Scenario& scenario = m_target.scenario;
     m_stepStatus->setVisible(scenario.workload == Workload::training);
     if (scenario.workload != Workload::training) {
         return;
     }
-    m_awaitsStepTime = m_lab.settings().hasAssumedStepTime();
+    m_awaitsStepTime = m_target.hasAssumedStepTime;
     m_stepStatus->setText(tr("Measuring a step on this PC…"));
     connect(lineEditOf(*m_stepTime), &QLineEdit::textChanged, this, [this] { m_awaitsStepTime = false; });
-    const auto measure = [scenario, &loader = m_lab.loader()](const std::stop_token& stop) -> Result<double> {
+    const auto measure = [scenario, &loader = *m_target.loader](const std::stop_token& stop) -> Result<double> {
         GOSSIP_TRY_ASSIGN(DatasetPtr dataset,
                           loader.load(scenario, [&stop](double) { return !stop.stop_requested(); }));
         return measureStepMs(scenario, std::move(dataset));
@@ -281,11 +281,11 @@ void NetworkDialog::accept()
     if (m_isApplyPending) {
         return;
     }
-    const QString refusal = m_lab.settings().setNetwork({.roundTripMs = numberOfField(*m_roundTrip),
-                                                         .pingLoss = numberOfField(*m_pingLoss),
-                                                         .bandwidthMbps = numberOfField(*m_bandwidth),
-                                                         .workers = int(numberOfField(*m_workers)),
-                                                         .stepMs = numberOfField(*m_stepTime)});
+    const QString refusal = m_target.apply({.roundTripMs = numberOfField(*m_roundTrip),
+                                            .pingLoss = numberOfField(*m_pingLoss),
+                                            .bandwidthMbps = numberOfField(*m_bandwidth),
+                                            .workers = int(numberOfField(*m_workers)),
+                                            .stepMs = numberOfField(*m_stepTime)});
     m_refusal->setText(refusal);
     if (refusal.isEmpty()) {
         QDialog::accept();

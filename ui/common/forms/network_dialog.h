@@ -3,9 +3,12 @@
 
 #include "engine/core/result.h"
 #include "engine/scenario/fields.h"
+#include "engine/scenario/measured_network.h"
 #include "ui/common/background_job.h"
 
 #include <QDialog>
+#include <functional>
+#include <optional>
 
 class QLabel;
 class QPushButton;
@@ -13,17 +16,26 @@ class QPushButton;
 namespace gossip::ui {
 
 class FieldEditor;
-class LabSession;
+class DatasetLoader;
 
-/// "My network…": takes what `ping` prints and the bandwidth, measures the step time, and gives the Lab all that.
+/// "My network…": takes what `ping` prints and the bandwidth, measures the step time, and hands all that on.
 class NetworkDialog : public QDialog {
     Q_OBJECT
 public:
-    /// \param lab  Must outlive the dialog.
-    NetworkDialog(LabSession& lab, QWidget* parent);
+    /// What the dialog is opened for.
+    struct Target {
+        Scenario scenario;      ///< Gives the initial values, and the model whose step is measured.
+        DatasetLoader* loader;  ///< Must outlive the dialog.
+        std::function<QString(const MeasuredNetwork&)> apply;  ///< Returns a translated error, or an empty string.
+        bool hasAssumedStepTime = true;                        ///< If true, the measured time replaces it.
+        bool hasFixedWorkers = false;
+        std::optional<double> roundTripMs = {};  ///< As measured between connected PCs.
+    };
 
-    /// Returns a link that opens the dialog over \p page.
-    static QPushButton* makeLink(LabSession& lab, QWidget* page);
+    NetworkDialog(Target target, QWidget* parent);
+
+    /// Returns a link that opens the dialog over \p page, for what \p target then returns.
+    static QPushButton* makeLink(std::function<Target()> target, QWidget* page);
 
     /// Keeps the dialog open, and says why, if a value is impossible. It takes effect once there is a step time.
     void accept() override;
@@ -40,7 +52,7 @@ private:
     void measureStepTime();
     void showStepTime(const Result<double>& stepMs);
 
-    LabSession& m_lab;
+    Target m_target;
     FieldEditor* m_roundTrip = nullptr;
     FieldEditor* m_pingLoss = nullptr;
     FieldEditor* m_bandwidth = nullptr;

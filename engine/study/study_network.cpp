@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/study/study_network.h"
+
+#include "engine/core/json/json_archive.h"
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
+#include "engine/exchange/network/compression.h"
+#include "engine/exchange/network/transfer_time.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/metrics/traffic.h"
+#include "engine/study/study_folder.h"
+#include "engine/study/study_training.h"
+
+#include <algorithm>
+
+namespace gossip {
+
+namespace {
+
+constexpr const char* kStudyNetworkFile = "/network.json";
+
+void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
+{
+    const auto boundedField = [&json](const char* key, double& value, double maximum) {
+        json.field(key, value);
+        json.require(key, value >= 0.0 && value <= maximum);
+    };
+    constexpr double kMaxValue = 1e12;
+    boundedField("round_trip_ms", network.measured.roundTripMs, kMaxValue);
+    boundedField("ping_loss", network.measured.pingLoss, 1.0);
+    boundedField("bandwidth_mbps", network.measured.bandwidthMbps, kMaxValue);
+    boundedField("step_ms", network.measured.stepMs, kMaxValue);
+    boundedField("training_s", network.trainingS, kMaxValue);
+    json.field("workers", network.measured.workers);
+}
+
+/// Returns the time of a training as the sites of a study on several PCs carry it out. Unlike the workers of the Lab,
+/// they wait for a full link and for each other, so that every site counts equally and no message is skipped.
+/// \param scenario  That of the study, on the user's network.
+double trainingSecondsOf(Scenario scenario, const TrainedModel& model, double stepsPerSite)
+{
+    scenario.network.compression = Compression::bf16;
+    const NetworkSpec& network = scenario.network;
+    const int sites = scenario.workers.count;
+    const std::size_t parameters = model.network.parameters.size();
+    const double reportAgeMs = kStudyReportEveryMs + 2.0 * network.latencyMs;
+    const double stepMs = std::max({scenario.workers.stepMs, kStudyStepMs, reportAgeMs / double(kMaxLeadSteps)});
+    const double bytesPerSite = stepsPerSite * expectedTraffic(scenario, parameters).bytes;
+    const double gossipS = std::max(stepsPerSite * stepMs / 1000.0, transferS(network, bytesPerSite + 1.0));
+    double poolingS = 0.0;
+    if (model.gaussian() != nullptr) {
+        poolingS = gaussianPooling(network, sites, model.network.input.channels).seconds;
+    }
+    return poolingS + gossipS + finalAveraging(network, sites, parameters).seconds;
+}
+
+}  // namespace
+
+Result<Study> setStudyNetwork(const std::string& folder, const MeasuredNetwork& network)
+{
+    GOSSIP_TRY_ASSIGN(Study study, readStudy(folder));
+    const Scenario& studied = study.scenario;
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument onNetwork, ScenarioDocument(studied).with(settingsFor(network, studied)));
+    GOSSIP_TRY_ASSIGN(const TrainedModel model,
+                      study::readFoldModel(study, folder, {StudyArm::gossip, study.exportedFold()}, 0));
+    double samples = 0.0;
+    for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+        samples += study.data.goodSamples(site) + study.data.defects(site);
+    }
+    const double steps =
+        studied.stop.steps > 0 ? double(studied.stop.steps) : studied.stop.epochs * samples / studied.training.batch;
+    study.network =
+        StudyNetwork{network, trainingSecondsOf(onNetwork.scenario(), model, steps / studied.workers.count)};
+    JsonArchive json;
+    studyNetworkFields(json, *study.network);
+    GOSSIP_TRY(platform::writeFileAtomically(folder + kStudyNetworkFile, json.output().dump(2) + "\n"));
+    return study;
+}
+
+std::optional<StudyNetwork> readStudyNetwork(const std::string& folder)
+{
+    constexpr std::size_t kMaxBytes = 1000;
+    const std::string text = platform::readFile(folder + kStudyNetworkFile, kMaxBytes).value_or("");
+    const JsonArchive::Input input = JsonArchive::Input::parse(text, nullptr, false);
+    JsonArchive json(input);
+    StudyNetwork network;
+    studyNetworkFields(json, network);
+    return json.invalidKey().empty() ? std::optional(network) : std::nullopt;
+}
+
+}  // namespace gossip
