@@ -3376,10 +3376,6 @@
         <translation>目標正解率</translation>
     </message>
     <message>
-        <source>Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the mean recall over the classes, so rare classes count as much as frequent ones.</source>
-        <translation>正解率は、テストデータ全体のうち正しく判定できた割合です。クラス平均正解率はクラスごとの正解率の平均で、データの少ないクラスも同じ重みで評価します。</translation>
-    </message>
-    <message>
         <source>Checkpoint interval</source>
         <translation>チェックポイントの間隔</translation>
     </message>
@@ -4260,10 +4256,6 @@
         <translation>計算値</translation>
     </message>
     <message>
-        <source>after an upload of %1</source>
-        <translation>ほかにデータの送信が%1</translation>
-    </message>
-    <message>
         <source>after %1 sent</source>
         <translation>通信量%1で到達</translation>
     </message>
@@ -4290,10 +4282,6 @@
     <message>
         <source>Messages delivered</source>
         <translation>届いたメッセージ</translation>
-    </message>
-    <message>
-        <source>Data upload</source>
-        <translation>データの送信</translation>
     </message>
     <message>
         <source>Final averaging</source>
@@ -8265,6 +8253,74 @@
         <source>%1 after %2 s</source>
         <translation>%1（%2秒後）</translation>
     </message>
+    <message>
+        <source>%1 of it before the training</source>
+        <translation>うち%1は学習の前に送信</translation>
+    </message>
+    <message>
+        <source>Sending before the training</source>
+        <translation>学習前の送信</translation>
+    </message>
+    <message>
+        <source>Set to %1 false alarms, the exported model misses %2 of %3 defects.</source>
+        <translation>過検出率を%1に設定すると、保存するモデルは不良%3件のうち%2件を見逃します。</translation>
+    </message>
+    <message>
+        <source>%1 The workers’ own models find %2 of them on average.</source>
+        <translation>%1各PCのモデルの検出率は平均%2です。</translation>
+    </message>
+    <message>
+        <source>This is fold %1 of the study. It has the study’s model, but only that fold’s test samples and a threshold from these, whereas the study’s page counts all folds.</source>
+        <translation>導入評価の5分割のうち、%1番目の再生です。モデルは同じですが、テストデータと判定しきい値はこの分割だけのものです。導入評価のページは、すべての分割を合計しています。</translation>
+    </message>
+    <message>
+        <source>sent in all; copying the data (%1) is less, where allowed</source>
+        <translation>総通信量（持ち出せるなら、データ%1のコピーのほうが少量）</translation>
+    </message>
+    <message>
+        <source>for one training on your network</source>
+        <translation>自社の回線での学習1回の所要時間</translation>
+    </message>
+    <message>
+        <source>The time on your network is calculated for a round trip of %1 ms, %2 ping loss and %3 Mbit/s. It leaves out reading the data.</source>
+        <translation>自社の回線での所要時間は、往復時間%1 ms、pingの損失%2、%3 Mbit/sでの試算です。データの読み込みは含みません。</translation>
+    </message>
+    <message>
+        <source>detection rate</source>
+        <translation>検出率</translation>
+    </message>
+    <message>
+        <source>Detection rate</source>
+        <translation>検出率</translation>
+    </message>
+    <message>
+        <source>The detection rate needs good and defective test samples from the same site. Add samples, or choose another evaluation.metric.</source>
+        <translation>検出率の計算には、同じ拠点の良品と不良品のテストデータが必要です。データを追加するか、evaluation.metricを変更してください。</translation>
+    </message>
+    <message>
+        <source>Fold of a study</source>
+        <translation>導入評価の分割</translation>
+    </message>
+    <message>
+        <source>Trains the model of a study, and tests it on this fold of the study. 0 trains a plain classifier on the usual split.</source>
+        <translation>導入評価のモデルを学習し、この番号の分割でテストします。0では、通常の分割で分類モデルを学習します。</translation>
+    </message>
+    <message>
+        <source>Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the mean recall over the classes, so rare classes count as much as frequent ones. The detection rate is the share of the defects that are found at a given rate of false alarms.</source>
+        <translation>正解率は、テストデータ全体のうち正しく判定できた割合です。クラス平均正解率はクラスごとの正解率の平均で、データの少ないクラスも同じ重みで評価します。検出率は、設定した過検出率で見つかった不良の割合です。</translation>
+    </message>
+    <message>
+        <source>The share of good parts that a model may reject. Its threshold is set to that on the good test samples.</source>
+        <translation>不良と判定してもよい良品の割合です。テストデータの良品がこの割合になるように、判定しきい値を設定します。</translation>
+    </message>
+    <message>
+        <source>A fold of a study and the detection rate are for runs on one PC. On several PCs, start a study instead.</source>
+        <translation>導入評価の分割と検出率は、1台のPCでの実行用です。複数のPCでは、導入評価を開始してください。</translation>
+    </message>
+    <message>
+        <source>dataset.split.fold: these data bring their own test set, which is the only fold. Set it to 1.</source>
+        <translation>dataset.split.fold：このデータにはテストデータが指定されているため、分割は1つだけです。1を指定してください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -11968,10 +12024,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>学習の様子を見る</translation>
     </message>
     <message>
-        <source>Repeats the gossip training in the Lab with the study&apos;s settings. The study&apos;s results do not change.</source>
-        <translation>導入評価と同じ設定で、ゴシップ方式の学習をラボで再現します。導入評価の結果は変わりません。</translation>
-    </message>
-    <message>
         <source>Reading the study…</source>
         <translation>導入評価を読み込んでいます…</translation>
     </message>
@@ -12006,6 +12058,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Ask the other PCs again</source>
         <translation>ほかのPCにもう一度依頼</translation>
+    </message>
+    <message>
+        <source>Replays the study&apos;s first fold in the Lab, where you can change it. The study&apos;s results do not change.</source>
+        <translation>導入評価の最初の分割をラボで再生します。設定を変えて試せます。導入評価の結果は変わりません。</translation>
     </message>
 </context>
 <context>

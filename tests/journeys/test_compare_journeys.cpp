@@ -4,10 +4,12 @@
 #include "tests/datasets/support/user_files.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/lab/session/examples.h"
+#include "tests/ui/support/python_csv.h"
 
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QTimer>
+#include <QComboBox>
 
 namespace test_compare_journeys {
 
@@ -36,6 +38,8 @@ private:
     void click(const QString& name) { user::click(window(), name); }
     void type(const QString& name, const QString& text) { user::control<QLineEdit>(window(), name).setText(text); }
     [[nodiscard]] bool askWhatToUse();
+    void checkReplayMatchesStudy();
+    void checkMyNetworkIsKept();
 
     WindowRig m_rig;
     QTemporaryDir m_files;
@@ -90,6 +94,57 @@ void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()
     QCOMPARE(tried.network.bandwidthMbps, 20.0);
 }
 
+/// Untouched, the run has the scores and the traffic of the study's first fold.
+void TestCompareJourneys::checkReplayMatchesStudy()
+{
+    RunSession& control = m_rig.lab().control();
+    QTRY_COMPARE_WITH_TIMEOUT(control.phase(), RunSession::Phase::running, kPatienceMs);
+    QVERIFY(shows("This is fold 1 of the study"));
+    QCOMPARE(user::control<QComboBox>(window(), "Speed").currentText(), "Speed ×0.01");
+    user::choose(window(), "Speed", "Speed max.");
+    QTRY_COMPARE_WITH_TIMEOUT(control.phase(), RunSession::Phase::ended, kPatienceMs);
+    const StudySession& study = window().sessions().yourData.study();
+    const Summary& summary = *control.mainRun().summary;
+    QCOMPARE(double(summary.totalBytes()), *study.study()->bytesSent.front());
+    QMap<QString, double> expected;
+    for (const test::CsvRow& row : test::readCsvWithPython(study.folder() + "/scores.csv")) {
+        if (row["fold"] == "1") {
+            expected[row["sample"]] = row["gossip"].toDouble();
+        }
+    }
+    const std::vector<PartAnswer>& parts = summary.evaluation->detection->parts;
+    QCOMPARE(std::ssize(parts), expected.size());
+    for (const PartAnswer& part : parts) {
+        const std::string& name = m_rig.lab().shownDataset()->test.origins[part.sample].name;
+        QVERIFY(std::abs(part.score - expected[QString::fromStdString(name)]) < 1e-4);
+    }
+    QVERIFY(shows("the exported model misses 0 of 36 defects"));
+}
+
+/// The study's network reaches the Lab, and the Lab's own survives another click on Watch it train.
+void TestCompareJourneys::checkMyNetworkIsKept()
+{
+    const auto enterRoundTrip = [this](const QString& milliseconds) {
+        click("My network…");
+        type("Round trip", milliseconds);
+        type("Step time", "10");
+        click("Apply");
+    };
+    const auto watchAndGetLatency = [this] {
+        click("Your data");
+        click("Watch it train");
+        return m_rig.lab().settings().scenario().network.latencyMs;
+    };
+    click("Your data");
+    enterRoundTrip("8");
+    QTRY_VERIFY_WITH_TIMEOUT(shows("for one training on your network"), kPatienceMs);
+    QCOMPARE(watchAndGetLatency(), 4.0);
+    enterRoundTrip("6");
+    QCOMPARE(watchAndGetLatency(), 3.0);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().control().phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(m_rig.lab().history().runs().size() > 1);
+}
+
 void TestCompareJourneys::theUsersOwnDataGetARecommendation()
 {
     using user_files::images;
@@ -104,6 +159,8 @@ void TestCompareJourneys::theUsersOwnDataGetARecommendation()
     QVERIFY(import.choose("model.id", "\"softmax\"") && import.choose("stop.steps", "100"));
     click("Start the study");
     click("Watch it train");
+    checkReplayMatchesStudy();
+    checkMyNetworkIsKept();
 
     click("Compare");
     QVERIFY(shows("From the Lab: parts"));
@@ -112,6 +169,7 @@ void TestCompareJourneys::theUsersOwnDataGetARecommendation()
     click("All-reduce SGD");
     QVERIFY(askWhatToUse());
     QCOMPARE(compare().result()->plan.firstScenario.dataset.path, folder.toStdString());
+    QCOMPARE(compare().result()->plan.firstScenario.evaluation.metric, Metric::detectionRate);
     QVERIFY(shows("A study on several PCs keeps its fixed recipe"));
     click("Try in the Lab");
     QCOMPARE(m_rig.lab().settings().scenario().dataset.path, folder.toStdString());

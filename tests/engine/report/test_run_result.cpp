@@ -66,7 +66,7 @@ void TestRunResult::thePageKeepsTheFinalAveragingApart()
     QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
     summary = {};
     summary.dataUpload = {1.0, 13'100'000};
-    QCOMPARE(figureOf(runMetrics({}, summary), "Data sent"), std::string("0 B|after an upload of 13.1 MB"));
+    QCOMPARE(figureOf(runMetrics({}, summary), "Data sent"), std::string("13.1 MB|13.1 MB of it before the training"));
 }
 
 void TestRunResult::thePageCountsErrorsFromTheConfusionMatrix()

@@ -144,7 +144,7 @@ row("class weights", R"({"training": {"class_weights": "fair"}})",
     "training.class_weights: \"fair\" is not valid; it must be one of none, balanced, {\"class\": 3, …}");
 row("weight of a class", R"({"training": {"class_weights": {"dent": 0}}})",
     "training.class_weights.dent: 0 is out of range; it must be between 0.001 and 1000");
-row("metric", R"({"evaluation": {"metric": "f1"}})", "evaluation.metric: \"f1\" is not valid; it must be one of accuracy, balanced_accuracy");
+row("metric", R"({"evaluation": {"metric": "f1"}})", "evaluation.metric: \"f1\" is not valid; it must be one of accuracy, balanced_accuracy, detection_rate");
 row("class twice", R"({"dataset": {"partition": {"classes": {"A": [1, 1]}}}})",
     "dataset.partition.classes.A[1]: 1 is listed twice");
 row("model twice", R"({"model": {"id": "mlp", "layers": []}})", "model: both id and layers are set; use only one of them");

@@ -590,7 +590,9 @@ void TestStudyScreen::watchingTrainsTheGossipArm()
     openStudy(m_study);
     click("Watch it train");
     QCOMPARE(window().page(), MainWindow::Page::lab);
-    const RunSession& run = m_rig.lab().control();
+    RunSession& run = m_rig.lab().control();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::running, kPatienceMs);
+    run.setPace(0.0);
     QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
     QCOMPARE(run.mainRun().scenario.protocol.id, session().study()->scenario.protocol.id);
     QCOMPARE(run.mainRun().summary->outcome, RunState::finished);

@@ -168,12 +168,12 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
             "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
             "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
             "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores,"
-            "payload_bytes\n"));
+            "payload_bytes,detection_rate,worker_detection_rate_min,averaged_model_detection_rate\n"));
     QCOMPARE(content("workers.csv"),
              QByteArray("\uFEFFtime_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
-                        "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
+                        "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy,detection_rate\n"));
     QCOMPARE(content("events.csv"), QByteArray("\uFEFFtime_s,kind,subject,detail\n"));
-    QCOMPARE(content("groups.csv"), QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy\n"));
+    QCOMPARE(content("groups.csv"), QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"));
     QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes,payload_bytes\n"));
 }
 
@@ -372,17 +372,17 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
 void TestRunFolder::tablesReadWhatTheyWrite()
 {
     const auto& table = groupsTable();
-    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
+    std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125", "0.75"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
-    QCOMPARE(table.text({*row}), std::string("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy\n"
-                                             "0.5,north,0 12,0.25,0.125\n"));
+    QCOMPARE(table.text({*row}), std::string("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"
+                                             "0.5,north,0 12,0.25,0.125,0.75\n"));
     fields.emplace_back("1");
     QVERIFY(!table.parse(fields));
-    fields.resize(4);
+    fields.resize(5);
     QVERIFY(!table.parse(fields));
-    QVERIFY(!table.parse({"nan", "north", "0", "0.25", ""}));
-    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25", ""}));
+    QVERIFY(!table.parse({"nan", "north", "0", "0.25", "", ""}));
+    QVERIFY(!table.parse({"0.5", "north", "0 -1", "0.25", "", ""}));
     QVERIFY(table.forHeader({"time_s", "group", "workers", "test_accuracy", "balanced_accuracy"}));
     QVERIFY(!table.forHeader({"time_s", "group", "workers", "test_accuracy"}));
     QVERIFY(!table.forHeader({"time_s", "group", "workers", "balanced_accuracy", "test_accuracy"}));
