@@ -124,15 +124,17 @@ void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetric
         metrics.details.push_back(
             namedValue(GOSSIP_TEXT("Worst class"), verbatim(formatPercent(*score->worstClass->localRecall)), note));
     }
-    const auto add = [&metrics](const char* name, const std::optional<Proportion>& share) {
-        if (share) {
-            const ConfidenceInterval interval = wilsonInterval(share->rate(), double(share->total));
-            metrics.errors.push_back(namedValue(name, countOutOf(*share), intervalNote(interval)));
-        }
+    const auto add = [&metrics](const char* name, const Proportion& share, double sampleSize) {
+        metrics.errors.push_back(
+            namedValue(name, countOutOf(share), intervalNote(wilsonInterval(share.rate(), sampleSize))));
     };
     const InspectionErrors errors = inspectionErrorsOf(scenario, summary);
-    add(GOSSIP_TEXT("Missed defects"), errors.misses);
-    add(GOSSIP_TEXT("False alarms"), errors.falseAlarms);
+    if (errors.misses) {
+        add(GOSSIP_TEXT("Missed defects"), *errors.misses, independentDefectsOf(summary, *errors.misses));
+    }
+    if (errors.falseAlarms) {
+        add(GOSSIP_TEXT("False alarms"), *errors.falseAlarms, double(errors.falseAlarms->total));
+    }
     if (!metrics.errors.empty() && scenario.evaluation.metric != Metric::detectionRate) {
         metrics.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms follow from the confusion matrix of the "
                                              "exported model. To choose a threshold, make a study."),
@@ -312,8 +314,8 @@ std::optional<LocalizedText> studyFoldNote(const Scenario& scenario)
         return std::nullopt;
     }
     return LocalizedText{
-        GOSSIP_TEXT("This is fold %1 of the study. It has the study’s model, but only that fold’s test samples and a "
-                    "threshold from these, whereas the study’s page counts all folds."),
+        GOSSIP_TEXT("This replays fold %1 of the study, with its model, and tests only that fold’s parts. Folds can "
+                    "differ widely, so quote the study’s page, which counts them all."),
         {std::to_string(scenario.dataset.split.fold)}};
 }
 

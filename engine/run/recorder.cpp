@@ -545,7 +545,10 @@ std::map<std::uint32_t, int> Recorder::answersOnExamples(const Evaluation& evalu
     if (evaluation.detection) {
         for (const PartAnswer& part : evaluation.detection->parts) {
             if (std::ranges::count(m_examples, part.sample) > 0) {
-                answers[part.sample] = part.predicted;
+                // A defect that is rejected counts as found, whichever kind it is taken for.
+                const int good = evaluation.detection->goodClass;
+                const bool isFound = part.truth != good && part.predicted != good;
+                answers[part.sample] = isFound ? part.truth : part.predicted;
             }
         }
         return answers;

@@ -73,7 +73,9 @@ std::optional<Scenario> firstFoldScenario(const Study& study)
     if (!study.network) {
         return fold;
     }
-    const Result<ScenarioDocument> onNetwork = ScenarioDocument(fold).with(settingsFor(study.network->measured, fold));
+    MeasuredNetwork network = study.network->measured;
+    network.stepMs = std::max(network.stepMs, kStudyStepMs);  // A study does not step faster, also on real PCs.
+    const Result<ScenarioDocument> onNetwork = ScenarioDocument(fold).with(settingsFor(network, fold));
     return onNetwork ? onNetwork->scenario() : fold;
 }
 

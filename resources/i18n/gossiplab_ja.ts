@@ -436,6 +436,10 @@
         <source>Yes, each learned from the others: %1, while %2.</source>
         <translation>はい、互いに学べました。%1。%2。</translation>
     </message>
+    <message>
+        <source>%1, the model misses %2 of %3 defects at %4 false alarms, after %5.</source>
+        <translation>%1、%5の後、過検出率%4で不良%3件のうち%2件を見逃します。</translation>
+    </message>
 </context>
 <context>
     <name>engine</name>
@@ -8270,10 +8274,6 @@
         <translation>%1各PCのモデルの検出率は平均%2です。</translation>
     </message>
     <message>
-        <source>This is fold %1 of the study. It has the study’s model, but only that fold’s test samples and a threshold from these, whereas the study’s page counts all folds.</source>
-        <translation>導入評価の5分割のうち、%1番目の再生です。モデルは同じですが、テストデータと判定しきい値はこの分割だけのものです。導入評価のページは、すべての分割を合計しています。</translation>
-    </message>
-    <message>
         <source>sent in all; copying the data (%1) is less, where allowed</source>
         <translation>総通信量（持ち出せるなら、データ%1のコピーのほうが少量）</translation>
     </message>
@@ -8320,6 +8320,10 @@
     <message>
         <source>dataset.split.fold: these data bring their own test set, which is the only fold. Set it to 1.</source>
         <translation>dataset.split.fold：このデータにはテストデータが指定されているため、分割は1つだけです。1を指定してください。</translation>
+    </message>
+    <message>
+        <source>This replays fold %1 of the study, with its model, and tests only that fold’s parts. Folds can differ widely, so quote the study’s page, which counts them all.</source>
+        <translation>導入評価の%1番目の分割を、同じモデルで再生しています。テストするのは、この分割の部品だけです。分割による差は大きいことがあるため、報告には、すべてを合計した導入評価のページをお使いください。</translation>
     </message>
 </context>
 <context>
@@ -9728,10 +9732,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>保存されるモデル（%1）の結果は%2です。</translation>
     </message>
     <message>
-        <source>Rows: true class. Columns: predicted (most probable) class.</source>
-        <translation>行：正解クラス。列：確率が最も高いと判定したクラス。</translation>
-    </message>
-    <message>
         <source>Results per class</source>
         <translation>クラス別の結果</translation>
     </message>
@@ -9758,6 +9758,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Partial average</source>
         <translation>一部のPCの平均</translation>
+    </message>
+    <message>
+        <source>Rows: true class. Columns: predicted class.</source>
+        <translation>行：正解のクラス、列：判定したクラス</translation>
     </message>
 </context>
 <context>

@@ -2,14 +2,14 @@
 // Follows an engineer from what ping prints, or from his own images, to a protocol, a setting and a report.
 // Labels: threads long
 #include "tests/datasets/support/user_files.h"
+#include "tests/ui/support/python_csv.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/lab/session/examples.h"
-#include "tests/ui/support/python_csv.h"
 
+#include <QComboBox>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QTimer>
-#include <QComboBox>
 
 namespace test_compare_journeys {
 
@@ -99,7 +99,7 @@ void TestCompareJourneys::checkReplayMatchesStudy()
 {
     RunSession& control = m_rig.lab().control();
     QTRY_COMPARE_WITH_TIMEOUT(control.phase(), RunSession::Phase::running, kPatienceMs);
-    QVERIFY(shows("This is fold 1 of the study"));
+    QVERIFY(shows("This replays fold 1 of the study"));
     QCOMPARE(user::control<QComboBox>(window(), "Speed").currentText(), "Speed ×0.01");
     user::choose(window(), "Speed", "Speed max.");
     QTRY_COMPARE_WITH_TIMEOUT(control.phase(), RunSession::Phase::ended, kPatienceMs);
@@ -118,7 +118,7 @@ void TestCompareJourneys::checkReplayMatchesStudy()
         const std::string& name = m_rig.lab().shownDataset()->test.origins[part.sample].name;
         QVERIFY(std::abs(part.score - expected[QString::fromStdString(name)]) < 1e-4);
     }
-    QVERIFY(shows("the exported model misses 0 of 36 defects"));
+    QVERIFY(shows("the model misses 0 of 36 defects"));
 }
 
 /// The study's network reaches the Lab, and the Lab's own survives another click on Watch it train.

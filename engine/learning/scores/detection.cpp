@@ -7,6 +7,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace gossip {
@@ -53,6 +54,17 @@ std::vector<PartAnswer> worstViewsOf(const LabeledSamples& split, std::span<cons
         worst.truth = truth;
     }
     return parts;
+}
+
+std::uint64_t countIndependentDefects(const Detection& detection, const LabeledSamples& split)
+{
+    std::set<std::uint32_t> pieces;
+    for (const PartAnswer& part : detection.parts) {
+        if (part.truth != detection.goodClass) {
+            pieces.insert(split.origins.empty() ? part.sample : split.origins[part.sample].part);
+        }
+    }
+    return pieces.size();
 }
 
 }  // namespace
@@ -107,6 +119,7 @@ Detection detect(const DetectionSettings& settings, const LabeledSamples& split,
         detection.parts.push_back(part);
     }
     detection.rate = detectionRateOf(detection.parts, settings.goodClass);
+    detection.independentDefects = countIndependentDefects(detection, split);
     return detection;
 }
 

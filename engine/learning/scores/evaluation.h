@@ -43,6 +43,8 @@ struct PartAnswer {
 struct Detection {
     double rate = 0.0;  ///< The share of the defective parts that are rejected, or 0 if there are none.
     int goodClass = 0;
+    /// The number of defects without those that show the same piece or lot as another. Intervals rest on it.
+    std::uint64_t independentDefects = 0;
     std::vector<std::optional<double>> thresholds = {};  ///< By site. A site without a good part has none.
     std::vector<PartAnswer> parts = {};                  ///< Those of the sites with a threshold, in a fixed order.
 };

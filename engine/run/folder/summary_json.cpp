@@ -59,6 +59,10 @@ void evaluationFields(JsonArchive& json, Evaluation& evaluation)
     json.optionalField("test_loss", evaluation.loss);  // An infinite loss is written as null.
     json.field("test_accuracy", evaluation.accuracy);
     json.field("balanced_accuracy", evaluation.balancedAccuracy);
+    json.optionalField("detection", evaluation.detection, [](JsonArchive& entry, Detection& detection) {
+        entry.field("rate", detection.rate);
+        entry.field("independent_defects", detection.independentDefects);
+    });
 }
 
 void classScoreFields(JsonArchive& json, ClassScore& score)

@@ -81,7 +81,7 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
     if (score.metric == Metric::detectionRate) {  // It does not ask which kind a defect is.
         if (const std::optional<Proportion> misses = inspectionErrorsOf(scenario, summary).misses) {
             score.samples = misses->total;
-            score.interval = wilsonInterval(score.value, double(score.samples));
+            score.interval = wilsonInterval(score.value, independentDefectsOf(summary, *misses));
         }
         return score;
     }
@@ -107,6 +107,14 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
         score.interval = meanOfRatesInterval(counts);
     }
     return score;
+}
+
+double independentDefectsOf(const Summary& summary, const Proportion& misses)
+{
+    if (!summary.evaluation || !summary.evaluation->detection) {
+        return double(misses.total);
+    }
+    return double(std::clamp<std::uint64_t>(summary.evaluation->detection->independentDefects, 1, misses.total));
 }
 
 InspectionErrors inspectionErrorsOf(const Scenario& scenario, const Summary& summary)

@@ -51,6 +51,9 @@ struct RunScore {
 /// Returns the result of a run that has ended, or nullopt if it did not end with an evaluation.
 std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summary);
 
+/// Returns the sample size for an interval of the \p misses of a run; see Detection::independentDefects.
+double independentDefectsOf(const Summary& summary, const Proportion& misses);
+
 /// Returns the misses and false alarms that follow from the confusion matrix of the exported model, if there is one.
 InspectionErrors inspectionErrorsOf(const Scenario& scenario, const Summary& summary);
 

@@ -134,7 +134,7 @@ void TestStudyFold::theThresholdIsPerSiteAndTheWorstViewDecides()
     for (const std::uint32_t part : {0, 1, 2, 3, 3, 4, 5, 6, 7}) {
         logits.insert(logits.end(), {0.0F, scores[samples.size()]});
         samples.push_back(std::uint32_t(samples.size()));
-        split.origins.push_back({.viewOf = part});
+        split.origins.push_back({.part = part / 5, .viewOf = part});
     }
     const Detection found = detect({.goodClass = 0, .falseAlarmRate = 0.25, .sites = 3}, split, samples, logits);
     QCOMPARE(found.thresholds, (std::vector<std::optional<double>>{2.0, 10.0, std::nullopt}));
@@ -142,6 +142,7 @@ void TestStudyFold::theThresholdIsPerSiteAndTheWorstViewDecides()
     QCOMPARE(found.parts[3].sample, 3U);
     QCOMPARE(found.parts[3].truth, 1);
     QCOMPARE(found.rate, 1.0 / 3.0);
+    QCOMPARE(found.independentDefects, 2U);  // The two defects of site 0 are of one lot.
 }
 
 void TestStudyFold::aReplayMatchesItsFold_data()

@@ -6,7 +6,6 @@
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/scenario_validation.h"
-#include "engine/study/study_training.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/lab/session/examples.h"
@@ -278,8 +277,7 @@ bool LabSettings::hasAssumedStepTime() const
 {
     const Scenario& loaded = experiment().scenario();
     const bool isDefault = loaded.workers.stepMs == gossip::scenario::defaultStepMs(Clock::simulated);
-    const bool isOurs =
-        loaded.clock == Clock::live || isLabExample(loaded) || isDefault || loaded.workers.stepMs == kStudyStepMs;
+    const bool isOurs = loaded.clock == Clock::live || isLabExample(loaded) || isDefault;
     const double stepMs = scenario().workers.stepMs;
     return scenario().workload == Workload::training && (stepMs == 0.0 || (isOurs && stepMs == loaded.workers.stepMs));
 }

@@ -440,8 +440,14 @@ QString RunTexts::result(const LabRun& run)
         return tr("%1, the workers reached %2 after %3, and ended at %4.")
             .arg(how, target, cost(run, *run.toTarget()), quality);
     }
-    const MetricsRow& end = run.summary->final.metrics;
-    return tr("%1, the workers ended at %2 after %3.").arg(how, quality, cost(run, {end.timeS, end.bytesSent}));
+    const QString used = cost(run, {run.summary->totalSeconds(), run.summary->totalBytes()});
+    const std::optional<Proportion> misses = inspectionErrorsOf(run.scenario, *run.summary).misses;
+    if (run.scenario.evaluation.metric == Metric::detectionRate && misses && !run.summary->evaluatedWorker) {
+        return tr("%1, the model misses %2 of %3 defects at %4 false alarms, after %5.")
+            .arg(how, QString::number(misses->count), QString::number(misses->total),
+                 compactPercentText(run.scenario.evaluation.falseAlarmRate), used);
+    }
+    return tr("%1, the workers ended at %2 after %3.").arg(how, quality, used);
 }
 
 QString RunTexts::state(const LabRun& run)
