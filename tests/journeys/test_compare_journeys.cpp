@@ -127,7 +127,7 @@ void TestCompareJourneys::checkMyNetworkIsKept()
     const auto enterRoundTrip = [this](const QString& milliseconds) {
         click("My network…");
         type("Round trip", milliseconds);
-        type("Step time", "10");
+        type("Step time", "11");
         click("Apply");
     };
     const auto watchAndGetLatency = [this] {
@@ -140,6 +140,7 @@ void TestCompareJourneys::checkMyNetworkIsKept()
     QTRY_VERIFY_WITH_TIMEOUT(shows("for one training on your network"), kPatienceMs);
     QCOMPARE(watchAndGetLatency(), 4.0);
     enterRoundTrip("6");
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().settings().scenario().network.latencyMs, 3.0, kPatienceMs);
     QCOMPARE(watchAndGetLatency(), 3.0);
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().control().phase(), RunSession::Phase::ended, kPatienceMs);
     QVERIFY(m_rig.lab().history().runs().size() > 1);

@@ -31,6 +31,15 @@ namespace {
 
 constexpr double kRate = 0.1;
 
+template <class T>
+T valueOf(Result<T> result)
+{
+    if (!result) {
+        qFatal("%s", result.error().str().c_str());
+    }
+    return std::move(*result);
+}
+
 /// Two sites with different nominal values. A fifth of the rows are defective, and overlap with the good ones.
 QByteArray overlappingTable()
 {
@@ -111,11 +120,10 @@ Study TestStudyFold::studyNamed(const QString& name)
     }
     Scenario proposal = inspectDataset(ScenarioDocument().with(settings)->scenario())->report.proposal;
     proposal.stop = {.steps = 60};
-    return runStudy({.folder = path(name),
-                     .scenario = proposal,
-                     .falseAlarmRate = kRate,
-                     .load = [](const Scenario& scenario) { return datasets::loadForTraining(scenario); }})
-        .value();
+    return valueOf(runStudy(
+        {.folder = path(name), .scenario = proposal, .falseAlarmRate = kRate, .load = [](const Scenario& scenario) {
+             return datasets::loadForTraining(scenario);
+         }}));
 }
 
 Scenario TestStudyFold::changedFold(const QString& name, const Settings& settings)
@@ -160,8 +168,8 @@ void TestStudyFold::aReplayMatchesItsFold()
     const QString name = QTest::currentDataTag();
     const Study study = studyNamed(name);
     const Scenario fold = changedFold(name, {});
-    const DatasetPtr data = datasets::loadForTraining(fold).value();
-    const Summary summary = Run::start(fold, data, {}).value()->wait();
+    const DatasetPtr data = valueOf(datasets::loadForTraining(fold));
+    const Summary summary = valueOf(Run::start(fold, data, {}))->wait();
     QCOMPARE(double(summary.totalBytes()), *study.bytesSent.front());
     const std::map<std::string, double> expected = scoresOfFirstFold(path(name), column);
     const std::vector<PartAnswer>& parts = summary.evaluation->detection->parts;
@@ -177,12 +185,12 @@ void TestStudyFold::aReplayMatchesItsFold()
 void TestStudyFold::theExportRejectsWhatTheRunCounted()
 {
     const Scenario fold = changedFold("backbone", {});
-    const DatasetPtr data = datasets::loadForTraining(fold).value();
-    const Summary summary = Run::start(fold, data, {.folder = path("exported")}).value()->wait();
+    const DatasetPtr data = valueOf(datasets::loadForTraining(fold));
+    const Summary summary = valueOf(Run::start(fold, data, {.folder = path("exported")}))->wait();
     const Detection& counted = *summary.evaluation->detection;
     for (const PartAnswer& part : counted.parts) {
         const std::string& site = data->groupNames[data->test.groups[part.sample]];
-        const ModelFilePtr model = ModelFile::read(path("exported/model.onnx"), site).value();
+        const ModelFilePtr model = valueOf(ModelFile::read(path("exported/model.onnx"), site));
         datasets::Predictor predictor(model, model->inspection());
         predictor.add(path("parts/") + data->test.origins[part.sample].name);
         datasets::SamplePrediction predicted;
@@ -198,22 +206,22 @@ void TestStudyFold::theExportRejectsWhatTheRunCounted()
 
 void TestStudyFold::otherWorkersAndSplitsKeepTheTestSamples()
 {
-    const DatasetPtr original = datasets::loadForTraining(changedFold("table", {})).value();
+    const DatasetPtr original = valueOf(datasets::loadForTraining(changedFold("table", {})));
     for (const char* setting : {"workers.count=1", "workers.count=7", "dataset.partition.kind=iid"}) {
         const Scenario changed = changedFold("table", {setting});
-        const DatasetPtr data = datasets::loadForTraining(changed).value();
+        const DatasetPtr data = valueOf(datasets::loadForTraining(changed));
         QCOMPARE(data->modelInputs().test.values, original->modelInputs().test.values);
-        QCOMPARE(Run::start(changed, data, {}).value()->wait().outcome, RunState::finished);
+        QCOMPARE(valueOf(Run::start(changed, data, {}))->wait().outcome, RunState::finished);
     }
 }
 
 void TestStudyFold::trainingAloneSharesNothing()
 {
     const Scenario alone = changedFold("backbone", {"protocol.id=isolated"});
-    const DatasetPtr data = datasets::loadForTraining(alone).value();
-    const std::unique_ptr<Run> run = std::move(*Run::start(alone, data, {}));
+    const DatasetPtr data = valueOf(datasets::loadForTraining(alone));
+    const std::unique_ptr<Run> run = valueOf(Run::start(alone, data, {}));
     QCOMPARE(run->wait().totalBytes(), 0U);
-    const TrainedModel second = run->trainedModel({1}).value();
+    const TrainedModel second = valueOf(run->trainedModel({1}));
     QCOMPARE(second.sites().size(), 1U);
     QCOMPARE(second.calibration->site, std::string("B"));
     QVERIFY(second.gaussian()->whitening != data->siteNorms[1].gaussian->whitening);
@@ -221,9 +229,9 @@ void TestStudyFold::trainingAloneSharesNothing()
 
 void TestStudyFold::aValidationSetComesFromTheTrainingSamples()
 {
-    const DatasetPtr whole = datasets::loadForTraining(changedFold("backbone", {})).value();
+    const DatasetPtr whole = valueOf(datasets::loadForTraining(changedFold("backbone", {})));
     const DatasetPtr data =
-        datasets::loadForTraining(changedFold("backbone", {"dataset.split.validation_share=0.1"})).value();
+        valueOf(datasets::loadForTraining(changedFold("backbone", {"dataset.split.validation_share=0.1"})));
     QCOMPARE(data->test.pixels, whole->test.pixels);
     QCOMPARE(data->train.count() + data->validation.count(), whole->train.count());
     QCOMPARE(std::set(data->validation.labels.begin(), data->validation.labels.end()).size(), 3U);
@@ -235,7 +243,7 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
     studyNamed("backbone");
     const auto secondsOn = [this](double roundTripMs, double bandwidthMbps) {
         const MeasuredNetwork network{roundTripMs, 0.0, bandwidthMbps, 2, 1.0};
-        return setStudyNetwork(path("backbone"), network).value().network->trainingS;
+        return valueOf(setStudyNetwork(path("backbone"), network)).network->trainingS;
     };
     QVERIFY(std::abs(secondsOn(0.0, 0.0) - 30 * 0.01) < 0.001);  // Each site makes 30 steps of at least 10 ms.
     // The sum for the Gaussian goes there and back. It is one triangle of 64 features for each of three blocks.
