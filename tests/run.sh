@@ -12,8 +12,9 @@ Without options, it extends the build of app/start.sh and runs the quick tests, 
 a user's journeys through the window and the command line. That takes about five minutes on two cores.
 
   --all     the format check and every test that needs no more than a few minutes, each on three seeds
-  --full    also all seeds, the packages, the exchange with PyTorch and the other slow tests; then a build without unity,
-            AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy, and ThreadSanitizer
+  --full    also all seeds, the packages, the exchange with PyTorch, the C++ example of an export (which needs micromamba) and
+            the other slow tests; then a build without unity, AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy,
+            and ThreadSanitizer
   --stress  also the long tests (labels stress and fuzz) and the libFuzzer targets, which take hours
   --asan    only the tests of --all that run our C++ code, with AddressSanitizer and UndefinedBehaviorSanitizer
 
@@ -58,6 +59,17 @@ install_safetensors() {
     if ! { /usr/bin/python3 -m venv --system-site-packages build/venv-torch &&
         build/venv-torch/bin/pip install --quiet safetensors==0.5.3 && build/venv-torch/bin/python -c 'import safetensors.torch'; }; then
         echo "safetensors could not be installed from PyPI." >&2
+        [[ -z ${CI:-} ]]
+    fi
+}
+
+# The C++ example of an export is built with conda-forge's ONNX Runtime, because Debian 12 has none. Without micromamba
+# that test skips, except in CI.
+install_cpp_onnxruntime() {
+    heading "ONNX Runtime for C++"
+    if [[ ! -e build/onnxruntime/lib/libonnxruntime.so ]] &&
+        ! micromamba create --yes --quiet --prefix "$PWD/build/onnxruntime" --channel conda-forge 'onnxruntime-cpp=1.24.2=*cpu'; then
+        echo "onnxruntime-cpp could not be installed from conda-forge with micromamba." >&2
         [[ -z ${CI:-} ]]
     fi
 }
@@ -138,6 +150,7 @@ fi
 if [[ $full == yes || $stress == yes ]]; then
     app/install-packages.sh full
     install_safetensors
+    install_cpp_onnxruntime
     targets=(all benchmarks)
 else
     app/install-packages.sh test

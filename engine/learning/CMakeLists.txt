@@ -13,10 +13,13 @@ gossip_add_module(gossip_model_files model_files
     LIBRARIES gossip::onnx)
 gossip_add_layer(gossip_learning)
 
-# The Python script that is written beside every exported model is compiled into the program.
-file(READ model_files/predict.py predict_script)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS model_files/predict.py)
-configure_file(model_files/predict_script.h.in model_files/predict_script.h @ONLY)
+# The texts that are written beside an exported model are compiled into the program.
+foreach(text predict.py example.py.in example.cpp.in dinov2_license.txt)
+    string(MAKE_C_IDENTIFIER ${text} variable)
+    file(READ model_files/${text} ${variable})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS model_files/${text})
+endforeach()
+configure_file(model_files/exported_texts.h.in model_files/exported_texts.h @ONLY)
 target_include_directories(gossip_model_files PRIVATE ${PROJECT_BINARY_DIR})
 
 # Without errno, square roots are vectorized.

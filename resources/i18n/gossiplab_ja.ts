@@ -10413,20 +10413,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>モデルをエクスポート</translation>
     </message>
     <message>
-        <source>Saves this model as ONNX, with this threshold and a Python script that runs it.</source>
-        <translation>このモデルをONNX形式で保存します。表示中の判定しきい値と、実行用のPythonスクリプトが付きます。</translation>
-    </message>
-    <message>
         <source>Model</source>
         <translation>モデル</translation>
     </message>
     <message>
         <source>ONNX model (*.onnx)</source>
         <translation>ONNXモデル (*.onnx)</translation>
-    </message>
-    <message>
-        <source>With the heat map as a second output</source>
-        <translation>ヒートマップを2つ目の出力に含める</translation>
     </message>
     <message>
         <source>%1: its own model</source>
@@ -10463,6 +10455,26 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Exporting…</source>
         <translation>エクスポート中…</translation>
+    </message>
+    <message>
+        <source>Fixed input size</source>
+        <translation>入力サイズを固定</translation>
+    </message>
+    <message>
+        <source>With the heat map</source>
+        <translation>ヒートマップを含める</translation>
+    </message>
+    <message>
+        <source>Saves this model as ONNX, with this threshold and example code that runs it.</source>
+        <translation>このモデルをONNX形式で保存します。表示中の判定しきい値と、実行用のサンプルコードが付きます。</translation>
+    </message>
+    <message>
+        <source>For batches, and for runtimes that need a fixed size.
+Your program must then resize the images and apply the threshold.
+Images of more than 8 bits are always exported this way.</source>
+        <translation>バッチ処理や、固定サイズが必要なランタイム向けです。
+画像のサイズ変更としきい値による判定は、お使いのプログラムで行います。
+8ビットを超える画像のモデルは、常にこの形式です。</translation>
     </message>
 </context>
 <context>

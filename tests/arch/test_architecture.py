@@ -22,6 +22,8 @@ INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/(?!rule/rul
 # A namespace that only declares classes of another folder or library does not count.
 NAMESPACE_WITH_CODE = r"^namespace (?:gossip::)?(\w+)[\w:]* \{$(?!(?:\n(?:class|struct) \w+;)+\n\})"
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
+# An export writes these beside the user's model, so they may become part of any program.
+EXPORTED_CODE = [ROOT / "engine/learning/model_files" / name for name in ("predict.py", "example.py.in", "example.cpp.in")]
 FEATURES = {"lab", "data", "compare", "lessons", "pcs", "help"}
 
 # Each rule is (text, the paths where it may appear, a planted violation, the reason).
@@ -159,7 +161,12 @@ class Architecture(unittest.TestCase):
 
     def test_every_source_names_the_license(self):
         sources = files(PRODUCT + ("tests",), "*.h", "*.cpp", "*.cmake", "*.sh", "*.py", "CMakeLists.txt")
-        self.assertEqual([str(file) for file in sources if LICENSE not in file.read_text()[:200]], [])
+        self.assertEqual([str(file) for file in sources if file not in EXPORTED_CODE and LICENSE not in file.read_text()[:200]], [])
+
+    def test_exported_code_is_free_of_conditions(self):
+        for file in EXPORTED_CODE:
+            self.assertRegex(file.read_text(), r"\A(#|//) SPDX-License-Identifier: MIT-0\n")
+            self.assertIn(str(file.relative_to(ROOT)), (ROOT / "resources/desktop/copyright").read_text())
 
 
 if __name__ == "__main__":

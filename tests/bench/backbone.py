@@ -5,8 +5,8 @@
     cmake --build build/release --target model_time
     backbone.py build/release/bin/model_time MODEL.onnx [ROUNDS]
 
-The programs take turns after every call, because the speed of a shared machine drifts. All compute the whole model
-with 32-bit floats, and none reads an image file.
+Export the model with --fixed-size. The programs take turns after every call, because the speed of a shared machine drifts.
+All compute the whole model with 32-bit floats, and none reads an image file.
 """
 import os
 import subprocess

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
+#include "engine/learning/model_files/onnx_reader.h"
 #include "engine/run/run.h"
 #include "engine/scenario/parser.h"
 #include "engine/scenario/scenario_document.h"
@@ -84,6 +85,16 @@ inline CsvFiles filesOf(const Scenario& scenario, int threads)
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     startRun(scenario, {.folder = folder, .threads = threads})->wait();
     return csvFiles(folder);
+}
+
+/// Returns the model in the exported file \p path as a run's folder would hold it, with a fixed input size.
+inline QByteArray asStoredModel(const std::string& path)
+{
+    const Result<TrainedModel> model = readModel(path);
+    if (!model) {
+        qFatal("%s", model.error().str().c_str());
+    }
+    return QByteArray::fromStdString(*toOnnx(*model, kFixedSizeOptions));
 }
 
 }  // namespace gossip::test

@@ -39,7 +39,7 @@ struct ExportArguments {
     std::string model;     ///< If empty, the model that the run or the study names is used.
     std::string site;
     std::optional<double> falseAlarmRate;
-    bool heatMap = false;
+    OnnxOptions onnx;
     report::StudyReportOptions pdf;
 };
 
@@ -159,12 +159,17 @@ void printRaisedFalseAlarmRate(const Study& study, const StudyModel& model)
 
 Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments)
 {
-    if (arguments.heatMap && !study.hasHeatMaps()) {
+    if (arguments.onnx.outputsHeatMap && !study.hasHeatMaps()) {
         return error("--heat-map needs the pretrained model and a good class");
     }
     GOSSIP_TRY_ASSIGN(const StudyModel chosen, chooseStudyModel(study, arguments));
     GOSSIP_TRY_ASSIGN(const TrainedModel model, loadStudyModel(study, arguments.folder, chosen));
-    GOSSIP_TRY(writeModel(model, arguments.file, {.outputsHeatMap = arguments.heatMap}));
+    GOSSIP_TRY(writeModel(model, arguments.file, arguments.onnx));
+    const bool wantsAnySize = lowercaseExtension(arguments.file) == "onnx" && !arguments.onnx.hasFixedSize;
+    if (wantsAnySize && !study.data.isTable && !takesAnySize(model, arguments.onnx)) {
+        printDiagnostic("Note: the model has a fixed input size, because it was trained on images of more than 8 bits.",
+                        kExitDone);
+    }
     printRaisedFalseAlarmRate(study, chosen);
     if (study.verdict == StudyVerdict::checkData || study.verdict == StudyVerdict::notUsable) {
         const StudyPage page = studyPage(study);
@@ -206,6 +211,9 @@ Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArgument
     if (extension == "safetensors") {
         GOSSIP_TRY(
             refuseOptions(command, {"--heat-map"}, "applies only to an .onnx file, because tensors have no outputs"));
+    }
+    if (extension != "onnx") {
+        GOSSIP_TRY(refuseOptions(command, {"--fixed-size"}, "applies only to an .onnx file"));
     }
     if (!isStudy || extension != "pdf") {
         GOSSIP_TRY(refuseOptions(command, {"--images", "--title", "--author", "--company", "--prices"},
@@ -256,6 +264,9 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
         if (!study.data.goodClass) {
             GOSSIP_TRY(refuseInspectionOptions(command));
         }
+        if (study.data.isTable) {
+            GOSSIP_TRY(refuseOptions(command, {"--fixed-size"}, "applies only to a model of images"));
+        }
         if (isModelFormat(arguments.file)) {
             return exportFromStudy(study, arguments);
         }
@@ -269,7 +280,7 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
         return printDiagnostic(translate.error().str(), kExitFailed);
     }
     GOSSIP_TRY_ASSIGN(const std::vector<LocalizedText> notes,
-                      exportFolder(arguments.folder, arguments.file, model, {.translate = *translate}));
+                      exportFolder(arguments.folder, arguments.file, model, {.translate = *translate}, arguments.onnx));
     for (const LocalizedText& note : notes) {
         printDiagnostic(note.str(), kExitDone);
     }
@@ -310,7 +321,11 @@ void addExportCommand(CLI::App& app, int& exitCode)
         ->type_name("NAME");
     addFalseAlarmsOption(*command, arguments->falseAlarmRate,
                          "For a study's model: the share of good parts to reject (default: as in the study)");
-    command->add_flag("--heat-map", arguments->heatMap, "For a study's model: add the heat map as a second output");
+    command->add_flag("--heat-map", arguments->onnx.outputsHeatMap,
+                      "For a study's model: add the heat map as an output");
+    command->add_flag("--fixed-size", arguments->onnx.hasFixedSize,
+                      "For .onnx: take batches of resized images and return probabilities (default for 8-bit images: "
+                      "take one image of any size and return the verdict)");
     addLanguageOption(*command, arguments->language);
     command->option_defaults()->group("PDF");
     report::StudyReportOptions& study = arguments->pdf;

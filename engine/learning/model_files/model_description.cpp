@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/model_description.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/version.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/learning/model_files/image_fit.h"
 #include "engine/learning/scores/inspection.h"
 
 #include <nlohmann/json.hpp>
@@ -228,6 +230,61 @@ void addVerdictRule(Description& description, const TrainedModel& model)
                              "OK. threshold is the same limit for that sum, which rounds to 1 early.";
 }
 
+/// Describes the outputs of a graph that takes an image of any size, in their order, except for the heat map.
+Description describeDecisionOutputs(const TrainedModel& model)
+{
+    Description outputs;
+    if (findGoodClass(model.classNames, model.goodClass)) {
+        outputs[kScoreOutputName] = "float32 [1]: the log-odds of a defect.";
+        outputs[kVerdictOutputName] = "int64 [1]: 0 for OK and 1 for NG.";
+        outputs[kClassOutputName] = "int64 [1]: an index into class_names; for NG, the most probable defect.";
+    } else {
+        outputs[kClassOutputName] = "int64 [1]: the most probable class, as an index into class_names.";
+        outputs[kProbabilityOutputName] = "float32 [1]: the probability of that class.";
+    }
+    outputs[kProbabilitiesOutputName] = "float32 [1, classes]: in the order of class_names.";
+    return outputs;
+}
+
+/// Describes the input, the outputs and the preprocessing of a graph that takes an image of any size.
+void addAnySizeInterface(Description& description, const TrainedModel& model, const OnnxOptions& options)
+{
+    description["input"] = {
+        {"name", kAnySizeInputName}, {"type", "uint8"}, {"shape", Description::array({"height", "width", 3})}};
+    Description outputs = describeDecisionOutputs(model);
+    if (options.outputsHeatMap) {
+        outputs[kHeatMapOutputName] =
+            "float32 [1, 1, rows, columns]: the log-odds of a defect in each patch. The patches divide the cropped "
+            "image evenly; with fit pad or cut, after it was padded or cut around its center to height x width.";
+    }
+    for (const auto& output : outputs.items()) {
+        description["outputs"].push_back(output.key());
+    }
+    description["output_meanings"] = outputs;
+    const auto [sample, fit, rows, columns] = *imageFitOf(model);
+    description["preprocessing"] = {
+        {"kind", "image"},
+        {"height", sample.height},
+        {"width", sample.width},
+        {"color", sample.channels == 1 ? "gray" : "rgb"},
+        {"crop", {columns.from, rows.from, columns.to, rows.to}},
+        {"fit", nameOf(fit)},
+        {"steps",
+         {"Apply the EXIF orientation, and composite transparent pixels over white.",
+          "Pass the whole image as red, green and blue bytes. For a gray image, repeat each value three times.",
+          "Do not crop, resize or normalize it: the model does that, with the settings above."}}};
+}
+
+void addFixedSizeInterface(Description& description, const TrainedModel& model, const OnnxOptions& options)
+{
+    description["input"] = describeInput(model);
+    description["outputs"] = Description::array({kProbabilitiesOutputName});
+    if (options.outputsHeatMap) {
+        description["outputs"].push_back(kHeatMapOutputName);
+    }
+    description["preprocessing"] = describePreprocessing(model);
+}
+
 }  // namespace
 
 std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx)
@@ -237,13 +294,14 @@ std::string describeModel(const TrainedModel& model, const OnnxOptions& options,
                             {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
                             {"class_names", model.classNames}};
     addVerdictRule(description, model);
-    description["input"] = describeInput(model);
-    description["outputs"] = Description::array({kProbabilitiesOutputName});
-    description["preprocessing"] = describePreprocessing(model);
-    description[kProvenanceName] = model.origin.provenance;
-    if (options.outputsHeatMap) {
-        description["outputs"].push_back(kHeatMapOutputName);
+    if (takesAnySize(model, options)) {
+        addAnySizeInterface(description, model, options);
+        description["license"] =
+            "The authors of Gossip Lab claim no rights in this model. The examples are under MIT-0.";
+    } else {
+        addFixedSizeInterface(description, model, options);
     }
+    description[kProvenanceName] = model.origin.provenance;
     for (const SiteCalibration& site : model.sites()) {
         if (model.gaussian() != nullptr && site.name != model.calibration->site) {
             continue;  // The graph has the good patches of one site, which the thresholds of the others do not fit.

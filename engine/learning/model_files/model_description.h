@@ -8,7 +8,8 @@
 
 namespace gossip {
 
-/// The value of `format` in a description. It also appears near the top of predict.py, and so identifies both files.
+/// The value of `format` in a description. It also appears near the top of the other files beside a model, and so tells
+/// them from the user's own.
 inline constexpr const char* kModelDescriptionFormat = "gossiplab-model";
 
 /// Returns the JSON document that tells other programs how to use a model: its classes, its decision threshold, its

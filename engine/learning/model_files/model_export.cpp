@@ -4,10 +4,13 @@
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/files.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/learning/model_files/backbone_license.h"
+#include "engine/learning/model_files/export_examples.h"
+#include "engine/learning/model_files/exported_texts.h"
 #include "engine/learning/model_files/model_description.h"
-#include "engine/learning/model_files/predict_script.h"  // Generated from predict.py.
 #include "engine/learning/model_files/safetensors.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <filesystem>
 #include <system_error>
@@ -17,7 +20,14 @@ namespace gossip {
 
 namespace {
 
-/// Returns true if something other than a model's description or script exists at \p path.
+constexpr const char* kDescriptionEnding = ".json";
+constexpr const char* kScriptEnding = ".py";
+constexpr const char* kPythonExampleEnding = ".example.py";
+constexpr const char* kCppExampleEnding = ".example.cpp";
+constexpr const char* kTestImageEnding = ".example.ppm";
+constexpr const char* kLicenseEnding = ".license.txt";
+
+/// Returns true if something that no export wrote exists at \p path.
 bool isUnrelatedFile(const std::string& path)
 {
     constexpr std::size_t kHeadBytes = 1024;
@@ -32,6 +42,20 @@ bool isUnrelatedFile(const std::string& path)
     return head.find(kModelDescriptionFormat) == std::string::npos;
 }
 
+/// Removes the files of an earlier export to \p path that are not among \p files, because they would not fit the model.
+void removeStaleCompanions(const std::string& path, const std::vector<ExportedFile>& files)
+{
+    for (const char* ending : {kDescriptionEnding, kScriptEnding, kPythonExampleEnding, kCppExampleEnding,
+                               kTestImageEnding, kLicenseEnding}) {
+        const std::string companion = path + ending;
+        const bool isCurrent = std::ranges::find(files, companion, &ExportedFile::path) != files.end();
+        if (!isCurrent && !isUnrelatedFile(companion)) {
+            std::error_code ignored;  // The export is complete even if the file stays.
+            std::filesystem::remove(companion, ignored);
+        }
+    }
+}
+
 }  // namespace
 
 Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path,
@@ -41,9 +65,20 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
     std::string description = describeModel(model, options, onnx);
     std::vector<ExportedFile> files;
     files.push_back({path, std::move(onnx)});
-    if (!model.lacksBackbone()) {
-        files.push_back({path + ".json", std::move(description)});
-        files.push_back({path + ".py", kPredictScript});
+    if (model.lacksBackbone()) {
+        return files;
+    }
+    files.push_back({path + kDescriptionEnding, std::move(description)});
+    if (takesAnySize(model, options)) {
+        GOSSIP_TRY_ASSIGN(ExportExamples examples, exportExamples(model));
+        files.push_back({path + kPythonExampleEnding, std::move(examples.python)});
+        files.push_back({path + kCppExampleEnding, std::move(examples.cpp)});
+        files.push_back({path + kTestImageEnding, std::move(examples.image)});
+    } else {
+        files.push_back({path + kScriptEnding, kPredictScript});
+    }
+    if (std::string license = backboneLicense(model); !license.empty()) {
+        files.push_back({path + kLicenseEnding, std::move(license)});
     }
     return files;
 }
@@ -65,6 +100,7 @@ Result<void> writeModel(const TrainedModel& model, const std::string& path, cons
     for (const ExportedFile& file : files) {
         GOSSIP_TRY(platform::writeFileAtomically(file.path, file.bytes));
     }
+    removeStaleCompanions(path, files);
     return {};
 }
 

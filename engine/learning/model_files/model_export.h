@@ -14,15 +14,20 @@ struct ExportedFile {
     std::string bytes;
 };
 
-/// Returns the files of an ONNX export: the model at \p path, its description (see describeModel()) at \p path +
-/// ".json" and the script predict.py at \p path + ".py". The endings are appended, not substituted, because a scenario
-/// line1.json often lies beside line1.onnx. A head without its backbone cannot be deployed, so it gets neither.
+/// Returns the files of an ONNX export. The model is at \p path, and the others have an ending appended to it:
+/// - ".json" is its description; see describeModel().
+/// - ".example.py", ".example.cpp" and ".example.ppm" are the exportExamples(), if takesAnySize().
+/// - ".py" is the script predict.py, which prepares the input of any other model.
+/// - ".license.txt" is the backboneLicense(), if there is one.
+///
+/// The endings are not substituted, because a scenario line1.json often lies beside line1.onnx. A head without its
+/// backbone cannot be deployed, so it gets no other files.
 Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path,
-                                            const OnnxOptions& options = {});
+                                            const OnnxOptions& options = kFixedSizeOptions);
 
 /// Writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as onnxFiles(). Each
-/// file is written atomically. Fails without writing anything if the description or the script would replace a file
-/// that no export wrote.
+/// file is written atomically, and those of an earlier export that no longer belong to the model are removed. Fails
+/// without writing anything if a file beside the model would replace one that no export wrote.
 Result<void> writeModel(const TrainedModel& model, const std::string& path, const OnnxOptions& options = {});
 
 }  // namespace gossip

@@ -135,10 +135,10 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
     return ModelFilePtr(new ModelFile(std::move(impl)));
 }
 
-Result<void> ModelFile::convert(const std::string& from, const std::string& to)
+Result<void> ModelFile::convert(const std::string& from, const std::string& to, const OnnxOptions& options)
 {
     GOSSIP_TRY_ASSIGN(const TrainedModel model, loadCompleteModel(from));
-    return writeModel(model, to);
+    return writeModel(model, to, options);
 }
 
 const TrainedModel& ModelFile::description() const

@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/learning/model_files/onnx_writer.h"
 #include "engine/learning/model_files/trained_model.h"
 #include "engine/learning/scores/inspection.h"
 
@@ -36,7 +37,7 @@ public:
     static Result<std::shared_ptr<const ModelFile>> compile(TrainedModel model);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     /// An ONNX file is always written with its backbone.
-    static Result<void> convert(const std::string& from, const std::string& to);
+    static Result<void> convert(const std::string& from, const std::string& to, const OnnxOptions& options = {});
     ~ModelFile();
 
     [[nodiscard]] const std::vector<std::string>& classNames() const;

@@ -2,6 +2,8 @@
 #include "engine/learning/model_files/onnx_writer.h"
 
 #include "engine/core/version.h"
+#include "engine/learning/model_files/backbone_license.h"
+#include "engine/learning/model_files/onnx_any_size.h"
 #include "engine/learning/model_files/onnx_graph.h"
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/nn/layers/normalization.h"
@@ -41,6 +43,18 @@ void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& 
             addAttribute(node, attribute.name, attribute.value);
         }
     }
+}
+
+const char* summaryOfInput(const TrainedModel& model, const OnnxOptions& options)
+{
+    if (takesAnySize(model, options)) {
+        return "One upright RGB image of any size as bytes, height x width x 3; the graph crops, resizes and judges "
+               "it.";
+    }
+    if (model.table() != nullptr) {
+        return "Rows of a table as floats, N x columns; the graph normalizes them.";
+    }
+    return "Resized images as 0-255 floats, N x C x H x W; the graph normalizes them.";
 }
 
 }  // namespace
@@ -120,8 +134,12 @@ void GraphBuilder::addInputsAndOutputs()
 {
     const ImageShape shape = m_model.sampleShape();
     const Dims inputDims = m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width};
-    declareFloatTensor(*m_graph.add_input(), m_current.c_str(), inputDims);
-    // The heat map is a second output only on request, because OpenCV returns only one output by default, and not
+    if (takesAnySize(m_model, m_options)) {
+        addImageFit(m_graph, *imageFitOf(m_model));
+    } else {
+        declareFloatTensor(*m_graph.add_input(), m_current.c_str(), inputDims);
+    }
+    // The heat map is an output only on request, because OpenCV returns only one output by default, and not
     // necessarily the first.
     declareFloatTensor(*m_graph.add_output(), kProbabilitiesOutputName, {std::int64_t(m_model.classNames.size())});
 }
@@ -358,7 +376,15 @@ Result<void> GraphBuilder::build()
     onnx::NodeProto& softmax = addNode("Softmax");
     addAttribute(softmax, "axis", 1);
     softmax.set_output(0, kProbabilitiesOutputName);
+    if (takesAnySize(m_model, m_options)) {
+        addDecision(m_graph, m_model);
+    }
     return {};
+}
+
+bool takesAnySize(const TrainedModel& model, const OnnxOptions& options)
+{
+    return !options.hasFixedSize && !model.lacksBackbone() && imageFitOf(model).has_value();
 }
 
 bool takesScaling(const TrainedModel& model)
@@ -372,9 +398,7 @@ Result<std::string> toOnnx(const TrainedModel& model, const OnnxOptions& options
     proto.set_ir_version(kIrVersion);
     proto.set_producer_name("gossiplab");
     proto.set_producer_version(programVersion());
-    proto.set_doc_string(model.table() != nullptr
-                             ? "Rows of a table as floats, N x columns; the graph normalizes them."
-                             : "Resized images as 0-255 floats, N x C x H x W; the graph normalizes them.");
+    proto.set_doc_string(summaryOfInput(model, options));
     onnx::OperatorSetIdProto& opset = *proto.add_opset_import();
     opset.set_domain("");
     opset.set_version(kOpset);
@@ -386,7 +410,11 @@ Result<std::string> toOnnx(const TrainedModel& model, const OnnxOptions& options
     proto.mutable_graph()->set_name("gossiplab");
     GraphBuilder builder(*proto.mutable_graph(), model, options);
     GOSSIP_TRY(builder.build());
-    for (const auto& [key, value] : metadataOf(model)) {
+    Metadata metadata = metadataOf(model);
+    if (const std::string license = backboneLicense(model); !license.empty()) {
+        metadata["backbone_license"] = license;  // It stays with the weights if only this file is passed on.
+    }
+    for (const auto& [key, value] : metadata) {
         onnx::StringStringEntryProto& entry = *proto.add_metadata_props();
         entry.set_key(key);
         entry.set_value(value);

@@ -85,7 +85,9 @@ const std::vector<ExporterEntry>& exporterTable()
         {{".csv", "The metrics of a run (and NAME.events.csv), the runs of a comparison (and NAME.curves.csv), or the "
                   "scores of a study"},
          writeUntranslated<writeMainTable>},
-        {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
+        {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it, and the other files beside it "
+                   "show how to run it"},
+         nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
         {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<writeTensorBoardEvents>},
     };
@@ -159,7 +161,8 @@ ExportNotes outputModelWarnings(const std::string& folder)
 }
 
 /// Converts one of the models that the run has saved to the format of \p path.
-Result<ExportNotes> exportSavedModel(const std::string& folder, const std::string& path, ModelChoice model)
+Result<ExportNotes> exportSavedModel(const std::string& folder, const std::string& path, ModelChoice model,
+                                     const OnnxOptions& onnx)
 {
     GOSSIP_TRY(checkModelChoice(folder, model));
     const bool isLocalModel = model.worker >= 0;
@@ -175,7 +178,7 @@ Result<ExportNotes> exportSavedModel(const std::string& folder, const std::strin
                                  "an interrupted run first."),
                      {folder});
     }
-    GOSSIP_TRY(ModelFile::convert(source, path));
+    GOSSIP_TRY(ModelFile::convert(source, path, onnx));
     if (isLocalModel || model.worker == ModelChoice::kBeforeLoss) {
         return ExportNotes();
     }
@@ -227,7 +230,7 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
 }
 
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
-                                                const StudyExportOptions& study)
+                                                const StudyExportOptions& study, const OnnxOptions& onnx)
 {
     GOSSIP_TRY(checkKeepsSources(path, folder));
     const ExporterEntry* format = findExporter(path);
@@ -242,7 +245,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     if (format->write != nullptr) {
         return format->write(folder, path, study);
     }
-    return exportSavedModel(folder, path, model);
+    return exportSavedModel(folder, path, model, onnx);
 }
 
 Result<void> checkKeepsSources(const std::string& output, const std::string& folder)

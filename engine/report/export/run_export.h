@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/learning/model_files/onnx_writer.h"
 #include "engine/run/run.h"
 
 #include <functional>
@@ -35,7 +36,8 @@ struct StudyExportOptions {
 /// \param model  For model formats: one of the models that the run saved at its end.
 /// \return Notes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
-                                                ModelChoice model = {}, const StudyExportOptions& study = {});
+                                                ModelChoice model = {}, const StudyExportOptions& study = {},
+                                                const OnnxOptions& onnx = {});
 
 /// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);

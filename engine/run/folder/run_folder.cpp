@@ -166,10 +166,14 @@ struct RunFolder::Impl {
     void removeResults(int workerCount) const
     {
         std::error_code ignored;
-        for (const char* name :
-             {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx", "best.onnx.json",
-              "best.onnx.py", "before-loss.onnx", "before-loss.onnx.json", "before-loss.onnx.py", "predictions.csv"}) {
+        for (const char* name : {"summary.json", "predictions.csv"}) {
             fs::remove(file(name), ignored);
+        }
+        for (const char* model : {"model.onnx", "best.onnx", "before-loss.onnx"}) {
+            fs::remove(file(model), ignored);
+            for (const char* ending : {".json", ".py", ".license.txt"}) {
+                fs::remove(file(std::string(model) + ending), ignored);
+            }
         }
         for (int worker = 0; worker < workerCount; ++worker) {
             fs::remove(file(localModelFile(worker)), ignored);

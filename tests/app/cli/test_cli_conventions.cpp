@@ -211,6 +211,7 @@ void TestCliConventions::optionsWithoutEffectAreRefused()
                                "export r x.pdf --prices=p.json",
                                "export r x.onnx --site=A",
                                "export r x.onnx --heat-map",
+                               "export r x.safetensors --fixed-size",
                                "export r x.onnx --false-alarms=5%",
                                "export r x.onnx --language=ja",
                                "export c x.xlsx --language=ja",

@@ -157,8 +157,8 @@ void TestCliExport::eachWorkerHasItsOwnModel()
 {
     const auto model = [this](const QString& which) {
         const QString file = at(QStringLiteral("%1.onnx").arg(which));
-        const test::Ended ended =
-            test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file, QStringLiteral("--model"), which});
+        const test::Ended ended = test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file,
+                                             QStringLiteral("--model"), which, QStringLiteral("--fixed-size")});
         return ended.code == 0 ? test::contentOf(file) : ended.err.toUtf8();
     };
     const QByteArray mean = model(QStringLiteral("mean"));
@@ -180,7 +180,7 @@ void TestCliExport::aRunWithAValidationSetHasABestModel()
         {QStringLiteral("clock=simulated"), QStringLiteral("dataset.split.validation_share=0.1")});
     const test::Ended ended =
         test::cli({QStringLiteral("export"), at(QStringLiteral("validated")), at(QStringLiteral("chosen.onnx")),
-                   QStringLiteral("--model"), QStringLiteral("best")});
+                   QStringLiteral("--model"), QStringLiteral("best"), QStringLiteral("--fixed-size")});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     const QString best = at(QStringLiteral("validated/best.onnx"));
     QCOMPARE(test::contentOf(at(QStringLiteral("chosen.onnx"))),

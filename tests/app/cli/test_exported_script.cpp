@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Python script beside an exported model gives the answers of `predict`, with Pillow and onnxruntime alone.
+// The Python script beside a model of a fixed size gives the answers of `predict`, with Pillow and onnxruntime alone.
 // Labels: threads serial
 #include "datasets/tables/csv_table.h"
 #include "engine/core/philox.h"
@@ -172,7 +172,7 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
     QVERIFY(bool(gossip::test::copyWithRule((folder + "/model.onnx").toStdString(),
                                             (folder + "/model.onnx").toStdString(), InspectionRule{"good", -2.2})));
     const QString model = folder + " 1.onnx";
-    QCOMPARE(cli({"export", folder, model}).code, 0);
+    QCOMPARE(cli({"export", folder, model, "--fixed-size"}).code, 0);
 
     Answers answers;
     compareWithPredict(model, "new", kImages + kExtremeImages, answers);
@@ -213,7 +213,7 @@ void TestExportedScript::aModelWithABackboneIsSelfContained()
     const QString head = QDirIterator("compare", {"model.onnx"}, QDir::Files, QDirIterator::Subdirectories).next();
     QVERIFY(QFileInfo::exists(head) && !QFileInfo::exists(head + ".py"));
     QCOMPARE(cli({"predict", head, "parts"}).code, 0);
-    QCOMPARE(cli({"export", QFileInfo(head).path(), "compared.onnx"}).code, 0);
+    QCOMPARE(cli({"export", QFileInfo(head).path(), "compared.onnx", "--fixed-size"}).code, 0);
     QVERIFY(QFileInfo("compared.onnx").size() - QFileInfo(head).size() > QFileInfo(backbone).size() / 4);
 
     QVERIFY(QFile::remove(backbone));
@@ -327,7 +327,7 @@ void TestExportedScript::problemsAreReported()
 
     TrainedModel partial = *readModel("first/model.onnx");
     partial.origin.missingSites = {"nagoya", "osaka"};
-    QVERIFY(bool(writeModel(partial, "partial.onnx")));
+    QVERIFY(bool(writeModel(partial, "partial.onnx", kFixedSizeOptions)));
     const QString warning = python({"partial.onnx.py", "whole.pgm"}).err.trimmed();
     QVERIFY2(warning.startsWith("Partial model"), qPrintable(warning));
     QVERIFY(cli({"predict", "partial.onnx", "whole.pgm"}).err.simplified().contains(warning));

@@ -63,7 +63,7 @@ def save(path, pixels, pages=0):
 class Warnings(test_study.InFolder):
     def export(self, data, *settings):
         study(data, f"{data}.study", "--set=model.id=softmax", "--set=stop.steps=30", *(f"--set={each}" for each in settings))
-        run(CLI, "export", f"{data}.study", f"{data}.onnx", *(["--model=together", "--site=A"] if data.endswith("csv") else []))
+        run(CLI, "export", f"{data}.study", f"{data}.onnx", *(["--model=together", "--site=A"] if data.endswith("csv") else ["--fixed-size"]))
         return f"{data}.onnx"
 
     def export_for_images(self, folder, kind, names):

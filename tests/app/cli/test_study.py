@@ -291,7 +291,7 @@ class Tables(InFolder):
                                "data t.csv --scenario t.csv": "input", "export r r/models/centralized-all.onnx": "input",
                                "predict r t.csv": "gossiplab-cli export", "study t.csv -o r": "--resume", "study r --set seed=2": "existing",
                                "study t.csv --set model.init=m.onnx -o n": "model.init", "study old": "another version",
-                               "export old m.onnx": "another version"}.items():
+                               "export old m.onnx": "another version", "export r m.onnx --fixed-size": "of images"}.items():
             self.assertIn(words, run(CLI, *command.split(), code=2), command)
         self.assertEqual({path: path.read_bytes() for path in pathlib.Path().rglob("*.*")}, before)
 
@@ -317,7 +317,7 @@ class Images(InFolder):
         worst = {f"SN{number:02}_cam{number % 3 + 1}.png" for number in range(15)}
         scores = rows_of(pathlib.Path("r/scores.csv").read_text())
         self.assertEqual({pathlib.Path(row["sample"]).name for row in scores if row["class"] == "NG"}, worst)
-        run(CLI, "export", "r", "m.onnx", "--model=together", "--site=B")
+        run(CLI, "export", "r", "m.onnx", "--model=together", "--site=B", "--fixed-size")
         for command in (CLI, "predict", "m.onnx", "--csv"), (sys.executable, "m.onnx.py"):
             rows = rows_of(run(*command, "data/B"))
             self.assertEqual((len(rows), {row["warning"] for row in rows}), (45, {""}))
@@ -344,7 +344,7 @@ class Images(InFolder):
         study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=stop.steps=600", "--set=dataset.import.size=[24,28]")
         self.assertIn("stretch", pathlib.Path("r/scenario.json").read_text())
         self.check_against_oracle("r")
-        run(CLI, "export", "r", "m.onnx", "--heat-map")
+        run(CLI, "export", "r", "m.onnx", "--heat-map", "--fixed-size")
         answers = json.loads(run(CLI, "predict", "m.onnx", "new", "--json", "--heat-maps=ours"))["answers"]
         peaks = np.array([np.unravel_index(np.argmax(each["heat_map"]), (6, 7)) for each in answers])
         self.assertGreaterEqual((abs(4 * peaks + 2 - spots).max(1) <= 4).sum(), 8)
@@ -363,7 +363,7 @@ class Images(InFolder):
         data = json.loads(subprocess.check_output([CLI, "study", "data", "-o", "r", "--json", "-q", *short], stdin=terminal, stderr=terminal))["data"]
         self.assertEqual((data["classes"], data["sites"][0]["test_samples"], data["to_fix"]), (["NG", "OK"], [20, 40], []))
 
-        run(CLI, "export", "r", "m.onnx")
+        run(CLI, "export", "r", "m.onnx", "--fixed-size")
         os.mkdir("new")
         for noise in 0, 1, 3, 24:
             Image.fromarray(np.random.default_rng(0).normal(120, noise, (24, 28)).astype(np.uint8)).save(f"new/{noise:02}.png")

@@ -91,8 +91,8 @@ private Q_SLOTS:
         finishedRun({kCrash, "stop.seconds=40"}, {.folder = path("resumed")});
         finishedRun({kCrash}, {.folder = path("resumed"), .resume = true});
         QVERIFY(exportFolder(path("resumed"), path("kept.onnx"), kBeforeLoss));
-        QVERIFY(contentOf(path("kept.onnx")) == contentOf(path("whole/before-loss.onnx")));
-        QVERIFY(contentOf(path("kept.onnx")) != contentOf(path("whole/model.onnx")));
+        QVERIFY(test::asStoredModel(path("kept.onnx")) == contentOf(path("whole/before-loss.onnx")));
+        QVERIFY(test::asStoredModel(path("kept.onnx")) != contentOf(path("whole/model.onnx")));
         QCOMPARE(readSummaryFile(path("resumed"))->summary.beforeLoss->timeS, 30.0);
     }
 

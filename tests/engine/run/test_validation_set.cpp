@@ -107,7 +107,7 @@ void TestValidationSet::theTestSetNeitherStopsTheRunNorChoosesTheBestModel()
     QVERIFY(run->evaluate(best, onValidation)->accuracy > run->evaluate({}, onValidation)->accuracy);
     QVERIFY(run->evaluate(best, {})->accuracy < 0.6);
     QVERIFY(run->exportModel(path("best.onnx"), best));
-    QVERIFY(contentOf(path("best.onnx")) == contentOf(path("run/best.onnx")));
+    QVERIFY(asStoredModel(path("best.onnx")) == contentOf(path("run/best.onnx")));
     QCOMPARE(std::filesystem::path(modelFileIn(path("run"), best)).generic_string(), path("run/best.onnx"));
 }
 

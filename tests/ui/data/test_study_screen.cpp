@@ -507,7 +507,10 @@ void TestStudyScreen::theTrialAndTheExportDecideAlike()
     const int studied = slider.value();
     slider.setValue(slider.maximum());
     QVERIFY(canReset());
+    click("Fixed input size");
     compareDecisions("by-hand");
+    QVERIFY(QFile::exists(m_folder.filePath("as-studied/model.onnx.example.py")));
+    QVERIFY(QFile::exists(m_folder.filePath("by-hand/model.onnx.py")));
     QCOMPARE(resultText(), m_text);
     click("Reset");
     QCOMPARE(slider.value(), studied);

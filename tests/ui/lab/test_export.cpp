@@ -2,6 +2,7 @@
 // Labels: threads
 #include "engine/learning/model_files/model_file.h"
 #include "tests/support/cluster_results.h"
+#include "tests/support/run_files.h"
 #include "tests/ui/support/python_csv.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
@@ -114,7 +115,7 @@ private Q_SLOTS:
         crash.workers = {1};
         const LabRunPtr run = lab.finishedRun(scenario);
         QVERIFY(run->summary->beforeLoss && !run->summary->hasWarning(RunWarning::forgetting));
-        QVERIFY(contentOf(exportTo(Kind::model, run, lab.path("final.onnx")).path) ==
+        QVERIFY(test::asStoredModel(exportTo(Kind::model, run, lab.path("final.onnx")).path.toStdString()) ==
                 contentOf(run->folder + "/model.onnx"));
     }
 
@@ -126,7 +127,7 @@ private Q_SLOTS:
         const LabRunPtr run = lab.finishedRun(bundledScenario("lab-factories")->with(lostFactory)->scenario());
         const auto exportChoosing = [&](const QString& button) {
             QTimer::singleShot(0, this, [button] { user::click(*QApplication::activeModalWidget(), button); });
-            return contentOf(exportTo(Kind::model, run, lab.path(button + ".onnx")).path);
+            return test::asStoredModel(exportTo(Kind::model, run, lab.path(button + ".onnx")).path.toStdString());
         };
         QVERIFY(run->summary->hasWarning(RunWarning::forgetting));
         QVERIFY(exportChoosing("Model from before the failure") == contentOf(run->folder + "/before-loss.onnx"));

@@ -36,11 +36,11 @@ QString suggestedModelFileName(const QString& folder, const Study& study, const 
 }
 
 /// Loads \p model from the study's folder and writes it to \p path. It blocks, so it runs on a background thread.
-Result<void> writeChosenModel(const Study& study, const std::string& folder, const StudyModel& model, bool hasHeatMap,
-                              const QString& path)
+Result<void> writeChosenModel(const Study& study, const std::string& folder, const StudyModel& model,
+                              const OnnxOptions& options, const QString& path)
 {
     GOSSIP_TRY_ASSIGN(const TrainedModel loaded, loadStudyModel(study, folder, model));
-    return writeModel(loaded, QDir::toNativeSeparators(path).toStdString(), {.outputsHeatMap = hasHeatMap});
+    return writeModel(loaded, QDir::toNativeSeparators(path).toStdString(), options);
 }
 
 }  // namespace
@@ -55,11 +55,15 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
       m_prices(new QPushButton(tr("Enter prices…"))),
       m_failure(makePlainLabel({}, "error")),
       m_progress(new QProgressBar),
-      m_heatMap(new QCheckBox(tr("With the heat map as a second output"))),
+      m_fixedSize(new QCheckBox(tr("Fixed input size"))),
+      m_heatMap(new QCheckBox(tr("With the heat map"))),
       m_export(new QPushButton(tr("Export the model")))
 {
     setRole(m_export, "primary");
-    m_export->setToolTip(tr("Saves this model as ONNX, with this threshold and a Python script that runs it."));
+    m_export->setToolTip(tr("Saves this model as ONNX, with this threshold and example code that runs it."));
+    m_fixedSize->setToolTip(tr("For batches, and for runtimes that need a fixed size.\n"
+                               "Your program must then resize the images and apply the threshold.\n"
+                               "Images of more than 8 bits are always exported this way."));
     m_picker->setAccessibleName(tr("Model"));
     m_prices->setToolTip(tr("Lets you enter your production volume and the cost of errors. The study then shows the "
                             "cost per year without retraining."));
@@ -76,6 +80,7 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
     parts.body->addStretch(1);
     parts.footer->addStretch();
     parts.footer->addWidget(m_progress);
+    parts.footer->addWidget(m_fixedSize);
     parts.footer->addWidget(m_heatMap);
     parts.footer->addWidget(m_export);
 
@@ -119,6 +124,7 @@ void ModelScreen::refresh()
     m_prices->setVisible(hasThreshold && m_session.study()->data.scoredDefects() > 0.0);
     m_failure->setText(m_session.failure());
     m_progress->setVisible(m_exporting.isBusy());
+    m_fixedSize->setVisible(model && !m_session.study()->data.isTable);
     m_heatMap->setVisible(model && m_session.study()->hasHeatMaps());
     m_export->setText(m_exporting.isBusy() ? tr("Exporting…") : tr("Export the model"));
     m_export->setEnabled(model && !m_exporting.isBusy());
@@ -155,9 +161,10 @@ void ModelScreen::askForPathAndExport()
         return;
     }
     const std::string folder = m_session.folder().toStdString();
-    const bool hasHeatMap = study.hasHeatMaps() && m_heatMap->isChecked();
-    m_exporting.start([this, study, model, path, folder, hasHeatMap]() -> BackgroundJob::Completion {
-        const Result<void> written = writeChosenModel(study, folder, model, hasHeatMap, path);
+    const OnnxOptions options{.outputsHeatMap = study.hasHeatMaps() && m_heatMap->isChecked(),
+                              .hasFixedSize = m_fixedSize->isChecked()};
+    m_exporting.start([this, study, model, path, folder, options]() -> BackgroundJob::Completion {
+        const Result<void> written = writeChosenModel(study, folder, model, options, path);
         if (!written) {
             return [this, written] { Q_EMIT failed(engineText(written.error())); };
         }

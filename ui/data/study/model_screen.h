@@ -48,6 +48,7 @@ private:
     QPushButton* m_prices;
     QLabel* m_failure;
     QProgressBar* m_progress;
+    QCheckBox* m_fixedSize;
     QCheckBox* m_heatMap;
     QPushButton* m_export;
     BackgroundJob m_exporting;

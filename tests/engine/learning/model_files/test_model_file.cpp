@@ -112,6 +112,7 @@ private Q_SLOTS:
     void anotherThresholdLeavesTheRestAlone();
     void highThresholdsAreReadFromTheScore();
     void theDescriptionStatesTheContract();
+    void onlyValidSettingsOfEightBitImagesEnterTheGraph();
     void aTablesDescriptionListsItsColumns();
     void unrelatedFilesAreNotReplaced();
     void foreignOrModifiedModelsAreRefused_data();
@@ -287,6 +288,21 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(bool(writeModel(model, file())));
     json = description();
     QVERIFY(json.at("good_class").is_null() && json.at("threshold").is_null() && json.at("preprocessing").is_null());
+}
+
+void TestModelFile::onlyValidSettingsOfEightBitImagesEnterTheGraph()
+{
+    TrainedModel model = linearModel();
+    model.input = PixelInput{{3, 9, 6}};
+    model.preprocessing = R"({"fit": "cut", "pixel_types": ["uint8"], "crop": [0, 0.5, 1, 1]})";
+    QVERIFY(takesAnySize(model, {}));
+    QVERIFY(!takesAnySize(model, kFixedSizeOptions));
+    for (const char* other : {R"({"fit": "cut", "pixel_types": ["uint8", "uint16"]})", R"({"fit": "cut"})",
+                              R"({"fit": "zoom", "pixel_types": ["uint8"]})", R"({"fit": 1, "pixel_types": ["uint8"]})",
+                              R"({"fit": "cut", "pixel_types": ["uint8"], "crop": [0, 0, 1e300, 1]})", "[]", "{"}) {
+        model.preprocessing = other;
+        QVERIFY2(!takesAnySize(model, {}), other);
+    }
 }
 
 void TestModelFile::aTablesDescriptionListsItsColumns()
