@@ -50,7 +50,7 @@ private Q_SLOTS:
         QFETCH(QString, fault);
         const auto ended = finishedRun({"stop.seconds=30"});
         const auto run = finishedRun({fault.toStdString()});
-        QVERIFY(run->trainedModel(kBeforeLoss)->parameters == ended->trainedModel({})->parameters);
+        QVERIFY(run->trainedModel(kBeforeLoss)->network.parameters == ended->trainedModel({})->network.parameters);
         const BeforeLoss loss = run->wait().beforeLoss.value();
         QCOMPARE(loss.timeS, 30.0);
         QCOMPARE(loss.lostWorkers, 1);
@@ -82,7 +82,8 @@ private Q_SLOTS:
         finishedRun({"workers.count=4", faults, "stop.seconds=68"}, {.folder = folder});
         const auto resumed = finishedRun({"workers.count=4", faults}, {.folder = folder, .resume = true});
         QCOMPARE(resumed->wait().beforeLoss.value().timeS, 30.0);
-        QVERIFY(resumed->trainedModel(kBeforeLoss)->parameters == run->trainedModel(kBeforeLoss)->parameters);
+        QVERIFY(resumed->trainedModel(kBeforeLoss)->network.parameters ==
+                run->trainedModel(kBeforeLoss)->network.parameters);
     }
 
     void itSurvivesAResumeAndCanBeExported()

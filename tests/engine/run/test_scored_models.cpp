@@ -101,7 +101,7 @@ double meanAccuracy(const std::vector<ModelPredictions>& models, SplitPrediction
 
 std::vector<float> parametersIn(const std::string& path)
 {
-    return fromOnnx(*readModelBytes(path), path)->parameters;
+    return fromOnnx(*readModelBytes(path), path)->network.parameters;
 }
 
 bool isClose(std::optional<double> a, double b)
