@@ -162,8 +162,8 @@ public:
     /// The scenario with every default filled in.
     [[nodiscard]] const Scenario& scenario() const;
 
-    /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
-    /// An ONNX model comes with its description, \p path + ".json", and a Python script that runs it, \p path + ".py".
+    /// Writes a model as ONNX or, depending on the file extension, as safetensors. See writeModel() for the model's
+    /// input, and for the files that are written beside it.
     /// During a run, the workers keep training, and each one's parameters are copied between two of its updates. Each
     /// write is atomic: a partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
