@@ -34,7 +34,7 @@ void addScenarioArgument(CLI::App& command, std::string& scenario, const std::st
     command
         .add_option("SCENARIO", scenario,
                     "A scenario file (JSON), the name of a bundled scenario (see list scenarios), a step of a lesson "
-                    "as LESSON/STEP, or - for standard input" +
+                    "as LESSON/STEP, the folder of a study for its first fold, or - for standard input" +
                         otherwise)
         ->required();
 }

@@ -202,11 +202,10 @@ Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArgument
     const bool isModel = isModelFormat(arguments.file);
     const bool isStudy = isStudyFolder(arguments.folder);
     if (!isModel) {
-        GOSSIP_TRY(refuseOptions(command, {"--model"}, "applies only to a model (.onnx or .safetensors)"));
+        GOSSIP_TRY(refuseOptions(command, {"--model", "--site"}, "applies only to a model (.onnx or .safetensors)"));
     }
     if (!isStudy || !isModel) {
-        GOSSIP_TRY(
-            refuseOptions(command, {"--site", "--false-alarms", "--heat-map"}, "applies only to the model of a study"));
+        GOSSIP_TRY(refuseOptions(command, {"--false-alarms", "--heat-map"}, "applies only to the model of a study"));
     }
     if (extension == "safetensors") {
         GOSSIP_TRY(
@@ -280,7 +279,8 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
         return printDiagnostic(translate.error().str(), kExitFailed);
     }
     GOSSIP_TRY_ASSIGN(const std::vector<LocalizedText> notes,
-                      exportFolder(arguments.folder, arguments.file, model, {.translate = *translate}, arguments.onnx));
+                      exportFolder(arguments.folder, arguments.file, model, {.translate = *translate},
+                                   {arguments.site, arguments.onnx}));
     for (const LocalizedText& note : notes) {
         printDiagnostic(note.str(), kExitDone);
     }
@@ -317,7 +317,9 @@ void addExportCommand(CLI::App& app, int& exitCode)
                      "(default: that of the headline). Of a run: mean (the averaged model; default), best (on "
                      "validation data), before-loss (from before workers were lost for good) or a worker index from 0")
         ->type_name("WHICH");
-    command->add_option("--site", arguments->site, "For a study's model: the site at which it will be used")
+    command
+        ->add_option("--site", arguments->site,
+                     "For a model with a threshold for each site: the site at which it will be used")
         ->type_name("NAME");
     addFalseAlarmsOption(*command, arguments->falseAlarmRate,
                          "For a study's model: the share of good parts to reject (default: as in the study)");

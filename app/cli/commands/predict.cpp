@@ -416,8 +416,8 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     predict
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
-            "The score (log-odds of a defect) from which a part is NG, e.g. 1.5 (default: that of a study's model; a "
-            "run's model answers with the most probable class)")
+            "The score (log-odds of a defect) from which a part is NG, e.g. 1.5 (default: the model's own; a model "
+            "without one answers with the most probable class)")
         ->type_name("T");
     predict->add_option("--site", arguments->site, "The site that the files come from (default: as exported)")
         ->type_name("NAME");

@@ -135,9 +135,13 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
     return ModelFilePtr(new ModelFile(std::move(impl)));
 }
 
-Result<void> ModelFile::convert(const std::string& from, const std::string& to, const OnnxOptions& options)
+Result<void> ModelFile::convert(const std::string& from, const std::string& to, const OnnxOptions& options,
+                                const std::string& site)
 {
-    GOSSIP_TRY_ASSIGN(const TrainedModel model, loadCompleteModel(from));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, loadCompleteModel(from));
+    if (!site.empty() || model.sites().size() > 1) {
+        GOSSIP_TRY(selectSite(model, site));
+    }
     return writeModel(model, to, options);
 }
 

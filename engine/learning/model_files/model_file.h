@@ -37,7 +37,9 @@ public:
     static Result<std::shared_ptr<const ModelFile>> compile(TrainedModel model);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     /// An ONNX file is always written with its backbone.
-    static Result<void> convert(const std::string& from, const std::string& to, const OnnxOptions& options = {});
+    /// \param site  The site at which the model will be used. It is required if the model has several.
+    static Result<void> convert(const std::string& from, const std::string& to, const OnnxOptions& options = {},
+                                const std::string& site = {});
     ~ModelFile();
 
     [[nodiscard]] const std::vector<std::string>& classNames() const;

@@ -198,6 +198,7 @@ void modelEntries(JsonArchive& json, TrainedModel& model)
     }
     json.optionalField("trained_images", model.origin.trainedImages);
     if (!model.calibration) {
+        json.require("sites", !json.isReading() || json.input("sites").is_null());
         return;
     }
     json.optionalField("sites", model.calibration->sites, [&model](JsonArchive& entry, SiteCalibration& site) {

@@ -162,7 +162,7 @@ ExportNotes outputModelWarnings(const std::string& folder)
 
 /// Converts one of the models that the run has saved to the format of \p path.
 Result<ExportNotes> exportSavedModel(const std::string& folder, const std::string& path, ModelChoice model,
-                                     const OnnxOptions& onnx)
+                                     const ModelExportOptions& options)
 {
     GOSSIP_TRY(checkModelChoice(folder, model));
     const bool isLocalModel = model.worker >= 0;
@@ -178,7 +178,7 @@ Result<ExportNotes> exportSavedModel(const std::string& folder, const std::strin
                                  "an interrupted run first."),
                      {folder});
     }
-    GOSSIP_TRY(ModelFile::convert(source, path, onnx));
+    GOSSIP_TRY(ModelFile::convert(source, path, options.onnx, options.site));
     if (isLocalModel || model.worker == ModelChoice::kBeforeLoss) {
         return ExportNotes();
     }
@@ -230,7 +230,7 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
 }
 
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
-                                                const StudyExportOptions& study, const OnnxOptions& onnx)
+                                                const StudyExportOptions& study, const ModelExportOptions& options)
 {
     GOSSIP_TRY(checkKeepsSources(path, folder));
     const ExporterEntry* format = findExporter(path);
@@ -245,7 +245,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     if (format->write != nullptr) {
         return format->write(folder, path, study);
     }
-    return exportSavedModel(folder, path, model, onnx);
+    return exportSavedModel(folder, path, model, options);
 }
 
 Result<void> checkKeepsSources(const std::string& output, const std::string& folder)

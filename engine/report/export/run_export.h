@@ -31,13 +31,19 @@ struct StudyExportOptions {
     TextTranslator translate = &LocalizedText::str;
 };
 
+/// How a model is written. See ModelFile::convert().
+struct ModelExportOptions {
+    std::string site;
+    OnnxOptions onnx = {};
+};
+
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
 /// The directory of a comparison or study can only be exported as .xlsx or .csv. May block for seconds.
 /// \param model  For model formats: one of the models that the run saved at its end.
 /// \return Notes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
                                                 ModelChoice model = {}, const StudyExportOptions& study = {},
-                                                const OnnxOptions& onnx = {});
+                                                const ModelExportOptions& options = {});
 
 /// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);

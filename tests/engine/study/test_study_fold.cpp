@@ -188,9 +188,13 @@ void TestStudyFold::theExportRejectsWhatTheRunCounted()
     const DatasetPtr data = valueOf(datasets::loadForTraining(fold));
     const Summary summary = valueOf(Run::start(fold, data, {.folder = path("exported")}))->wait();
     const Detection& counted = *summary.evaluation->detection;
+    QVERIFY(!ModelFile::convert(path("exported/model.onnx"), path("for-no-site.onnx")));
+    for (const std::string& site : data->groupNames) {
+        QVERIFY(ModelFile::convert(path("exported/model.onnx"), path("for-") + site + ".onnx", {}, site));
+    }
     for (const PartAnswer& part : counted.parts) {
         const std::string& site = data->groupNames[data->test.groups[part.sample]];
-        const ModelFilePtr model = valueOf(ModelFile::read(path("exported/model.onnx"), site));
+        const ModelFilePtr model = valueOf(ModelFile::read(path("for-") + site + ".onnx"));
         datasets::Predictor predictor(model, model->inspection());
         predictor.add(path("parts/") + data->test.origins[part.sample].name);
         datasets::SamplePrediction predicted;

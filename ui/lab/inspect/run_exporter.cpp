@@ -16,6 +16,7 @@
 #include "ui/report/report_file.h"
 
 #include <QDir>
+#include <QInputDialog>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTemporaryDir>
@@ -86,24 +87,8 @@ ExportTask makeTablesTask(const std::vector<LabRunPtr>& runs, ExportedCurves cur
     return [exported, curves, path] { return exportTables(exported, curves, path); };
 }
 
-ExportTask makeExportTask(RunExporter::Kind kind, const std::vector<LabRunPtr>& runs, ModelChoice choice,
-                          const std::string& path)
+ExportTask makeReportTask(const std::string& folder, const std::string& path)
 {
-    const LabRun& run = *runs.front();
-    const std::string folder = run.folder.toStdString();
-    if (choice.worker == ModelChoice::kBeforeLoss) {
-        return [folder, path, choice] { return exportFolder(folder, path, choice); };
-    }
-    switch (kind) {
-    case RunExporter::Kind::model:
-        return [model = RunModel(run), path] { return model.save(path); };
-    case RunExporter::Kind::csv:
-        return makeTablesTask(runs, ExportedCurves::runs, path);
-    case RunExporter::Kind::workersCsv:
-        return makeTablesTask(runs, ExportedCurves::workers, path);
-    case RunExporter::Kind::report:
-        break;
-    }
     return [folder, path, language = Language::current().toStdString()]() -> ExportResult {
         GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(folder, datasets::infoOf));
         GOSSIP_TRY(writeReport(document, path, language));
@@ -117,23 +102,50 @@ RunExporter::RunExporter(QWidget* window) : QObject(window), m_window(window) {}
 
 void RunExporter::exportAs(Kind kind, const std::vector<LabRunPtr>& runs)
 {
-    const LabRunPtr& run = runs.front();
-    if (kind == Kind::model && !RunModel(*run).exists()) {
-        Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
-        return;
-    }
-    const std::optional<ModelChoice> choice = kind == Kind::model ? askForModel(*run) : ModelChoice();
-    if (!choice) {
+    if (kind == Kind::model) {
+        exportModel(runs.front());
         return;
     }
     const QString path = askForPath(kind, exportPathWithoutExtension(runs));
     if (path.isEmpty()) {
         return;
     }
+    if (kind == Kind::report) {
+        start(makeReportTask(runs.front()->folder.toStdString(), path.toStdString()), path, runs);
+        return;
+    }
+    const ExportedCurves curves = kind == Kind::csv ? ExportedCurves::runs : ExportedCurves::workers;
+    start(makeTablesTask(runs, curves, path.toStdString()), path, runs);
+}
+
+void RunExporter::exportModel(const LabRunPtr& run)
+{
+    if (!RunModel(*run).exists()) {
+        Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
+        return;
+    }
+    const std::optional<ModelChoice> choice = askForModel(*run);
+    if (!choice) {
+        return;
+    }
+    const std::optional<QString> site = askForSite(RunModel(*run, *choice).sites());
+    if (!site) {
+        return;
+    }
+    const QString path = askForPath(Kind::model, exportPathWithoutExtension({run}));
+    if (path.isEmpty()) {
+        return;
+    }
+    // The run may have ended while the dialogs were open.
+    const RunModel model(*run, *choice);
+    start([model, path, site] { return model.save(path.toStdString(), site->toStdString()); }, path, {run});
+}
+
+void RunExporter::start(const ExportTask& task, const QString& path, const std::vector<LabRunPtr>& runs)
+{
     // The task holds the engines, because a temporary folder is deleted with its engine.
     std::vector<std::shared_ptr<Run>> engines;
     std::ranges::transform(runs, std::back_inserter(engines), &LabRun::engine);
-    const ExportTask task = makeExportTask(kind, runs, *choice, path.toStdString());
     m_job.start([this, path, task, engines]() -> BackgroundJob::Completion {
         return [this, path, written = task()] { reportOutcome(path, written); };
     });
@@ -171,6 +183,18 @@ std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
         return ModelChoice();
     }
     return std::nullopt;
+}
+
+/// Returns an empty name without asking unless there are several \p sites. Returns nullopt if the user cancels.
+std::optional<QString> RunExporter::askForSite(const QStringList& sites) const
+{
+    if (sites.size() < 2) {
+        return QString();
+    }
+    bool isAccepted = false;
+    const QString site = QInputDialog::getItem(
+        m_window, tr("Export the model"), tr("At which site will the model be used?"), sites, 0, false, &isAccepted);
+    return isAccepted ? std::optional(site) : std::nullopt;
 }
 
 QString RunExporter::askForPath(Kind kind, const QString& suggestion) const

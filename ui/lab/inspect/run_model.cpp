@@ -1,30 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_model.h"
 
+#include "engine/learning/model_files/model_export.h"
+#include "engine/learning/model_files/onnx_reader.h"
 #include "engine/report/export/run_export.h"
-
-#include <QTemporaryDir>
 
 namespace gossip::ui {
 
-RunModel::RunModel(const LabRun& run)
+RunModel::RunModel(const LabRun& run, ModelChoice choice)
     : m_isTraining(run.scenario.workload == Workload::training),
+      m_choice(choice),
       m_folder(run.folder.toStdString())
 {
     if (run.summary) {
-        m_file = modelFileIn(m_folder, {});
+        m_file = modelFileIn(m_folder, choice);
     }
     if (m_file.empty()) {
         m_engine = run.engine;
     }
 }
 
-Result<std::vector<LocalizedText>> RunModel::save(const std::string& path) const
+QStringList RunModel::sites() const
+{
+    // If the model cannot be read, save() reports why.
+    const Result<TrainedModel> model = m_engine ? m_engine->trainedModel(m_choice) : readModel(m_file);
+    QStringList names;
+    if (model) {
+        for (const SiteCalibration& site : model->sites()) {
+            names << QString::fromStdString(site.name);
+        }
+    }
+    return names;
+}
+
+Result<std::vector<LocalizedText>> RunModel::save(const std::string& path, const std::string& site) const
 {
     if (!m_engine) {
-        return exportFolder(m_folder, path);
+        return exportFolder(m_folder, path, m_choice, {}, {site});
     }
-    GOSSIP_TRY(m_engine->exportModel(path, {}));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, m_engine->trainedModel(m_choice));
+    if (!site.empty()) {
+        GOSSIP_TRY(selectSite(model, site));
+    }
+    GOSSIP_TRY(writeModel(model, path));
     return std::vector<LocalizedText>();
 }
 
@@ -33,10 +51,8 @@ Result<ModelFilePtr> RunModel::load() const
     if (!m_engine) {
         return ModelFile::read(m_file);
     }
-    const QTemporaryDir scratch;
-    const std::string path = scratch.filePath(QStringLiteral("model.onnx")).toStdString();
-    GOSSIP_TRY(m_engine->exportModel(path, {}));
-    return ModelFile::read(path);
+    GOSSIP_TRY_ASSIGN(TrainedModel model, m_engine->trainedModel(m_choice));
+    return ModelFile::compile(std::move(model));
 }
 
 }  // namespace gossip::ui

@@ -202,7 +202,7 @@ private Q_SLOTS:
         for (const char* shape : {"[3,0,30]", "[3,2147483647,2]", "[3,4000,4000]"}) {
             row("input", "[3,20,30]", shape, "parameters");
         }
-        row("input", "\"table\":false", "\"table\":true", "parameters");
+        row("input", "\"table\":false", "\"table\":true", "input");
     }
 
     void hostileMetadataAreRefused()
