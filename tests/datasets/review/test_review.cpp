@@ -281,8 +281,8 @@ private Q_SLOTS:
     void onlyFoldersThatNameAClassGiveALabel()
     {
         KnownLabels known{{"good", "crack", "NG"}, "good", {"Osaka"}, {}};
-        known.import->classes = {{"crack", {"crack", "split"}}};
-        known.import->classPattern = "^([a-z]+)_";
+        known.import.classes = {{"crack", {"crack", "split"}}};
+        known.import.classPattern = "^([a-z]+)_";
         struct Case {
             const char* source;
             const char* name;
