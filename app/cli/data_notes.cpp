@@ -14,7 +14,11 @@ DataNote noteOfQuestion(const datasets::Question& question)
     if (!question.isSafe) {
         note.text += " " + question.detail.str();
     }
-    note.text += " Assumed: " + question.choices.front().label.str() + ".";
+    if (question.isSafe && !question.assumption.text.empty()) {
+        note.text += " " + question.assumption.str();
+    } else {
+        note.text += " Assumed: " + question.choices.front().label.str() + ".";
+    }
     const bool hasTooManyChoices = question.choices.size() > kMaxShownChoices;
     for (const auto& [label, settings] : question.choices) {
         const bool isLastLine = note.answers.size() == kMaxShownChoices - 1;
@@ -24,6 +28,15 @@ DataNote noteOfQuestion(const datasets::Question& question)
             break;
         }
         note.answers.push_back("To answer \"" + label.str() + "\": " + formatSetOptions(settings));
+    }
+    return note;
+}
+
+DataNote noteOfWarning(const datasets::DataWarning& warning)
+{
+    DataNote note{.isSerious = warning.serious, .text = warning.text.str()};
+    if (warning.remedy) {
+        note.answers.push_back(warning.remedy->label.str() + ": " + formatSetOptions(warning.remedy->settings));
     }
     return note;
 }
@@ -44,7 +57,7 @@ std::vector<DataNote> dataNotes(const datasets::ImportReport& report, bool serio
     const std::size_t shown = notes.size() + datasets::kMaxShownWarnings;
     for (const datasets::DataWarning& warning : report.warnings) {
         if (warning.serious || !seriousOnly) {
-            notes.push_back({warning.serious, warning.text.str()});
+            notes.push_back(noteOfWarning(warning));
         }
     }
     if (notes.size() > shown) {

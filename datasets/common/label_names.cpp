@@ -76,6 +76,18 @@ std::string cleanName(std::string_view name)
     return isBlank(name) ? std::string() : std::string(name);
 }
 
+bool holdsBothVerdicts(const std::set<std::string_view>& values)
+{
+    constexpr std::size_t kMaxValues = 32;  // A column with more holds free text, which may say anything.
+    if (values.size() > kMaxValues) {
+        return false;
+    }
+    const auto holds = [&values](ClassMeaning meaning) {
+        return std::ranges::count(values, meaning, meaningOfClassName) > 0;
+    };
+    return holds(ClassMeaning::good) && holds(ClassMeaning::defect);
+}
+
 void sortNames(std::vector<std::string>& names)
 {
     std::ranges::sort(names, {}, [](const std::string& name) {

@@ -4,6 +4,7 @@
 #include "datasets/common/manifest.h"
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,9 @@ bool isBlank(std::string_view cell);
 
 /// Returns the name of a class or site without surrounding whitespace, or an empty string if it isBlank().
 std::string cleanName(std::string_view name);
+
+/// Returns true if one of \p values means good parts and another defective ones, as "OK" and "NG" do.
+bool holdsBothVerdicts(const std::set<std::string_view>& values);
 
 /// Sorts numbers first, in numeric order, followed by text in the order of its bytes.
 void sortNames(std::vector<std::string>& names);

@@ -70,11 +70,24 @@ struct Column {
     [[nodiscard]] bool isInput() const { return role <= Role::product; }
 };
 
+/// Some fields of the names of images, in ascending order. The folder is 0, and the file name begins with 1.
+using FieldNumbers = std::vector<std::size_t>;
+
+/// Shows which fields of the names of images identify the part.
+struct NameFields {
+    /// A few names, cut into equally many fields. There are none if the names cannot be cut, or if folders or a list
+    /// give the parts.
+    std::vector<std::vector<std::string>> examples = {};
+    FieldNumbers part = {};      ///< Empty if the names give no part, or if a regular expression finds it.
+    LocalizedText meaning = {};  ///< A sentence on the parts that the names give; empty if they give none.
+};
+
 /// How a source is read. It is known even if no dataset can be made with these roles, so that they can be changed.
 struct Layout {
     SourceKind kind = SourceKind::folders;
     std::vector<FolderLevel> levels = {};  ///< For images in folders, from the outermost level.
     std::string classPattern = {};         ///< The pattern in use, if file names give the classes.
+    NameFields names = {};                 ///< For images.
     // The rest is for lists and tables.
     std::vector<Column> columns = {};
     TextFormat text = {};                  ///< With every "auto" resolved.
@@ -97,6 +110,8 @@ struct Question {
     std::vector<Choice> choices;  ///< The first is in use until the question is answered.
     bool isSafe = false;          ///< True if the first choice cannot mislead, so the question does not block.
     std::vector<std::size_t> samples = {};  ///< Indices of samples that illustrate the question.
+    /// States the first choice in a sentence. A safe question needs it if its text cannot be understood by itself.
+    LocalizedText assumption = {};
 };
 
 /// A problem with the data that the user should know about before training.
@@ -115,7 +130,8 @@ struct DataWarning {
     Kind kind = Kind::unusedData;
     bool serious = false;  ///< True if the results would be misleading.
     LocalizedText text;
-    std::vector<std::size_t> samples = {};  ///< Indices of the samples concerned.
+    std::vector<std::size_t> samples = {};        ///< Indices of the samples concerned.
+    std::optional<Question::Choice> remedy = {};  ///< Settings that ease the problem, if there are any.
 };
 
 /// The result of applying the roles to a source: one sample per image or row, in the order of the source.
@@ -124,6 +140,7 @@ struct Manifest {
     std::vector<Question> questions = {};
     std::vector<DataWarning> warnings = {};
     std::string viewPattern = {};  ///< The pattern in use, if paths give the views of a part.
+    bool isUnsorted = false;       ///< True if nothing gives the images a class, so that all have kDefaultGoodClass.
 };
 
 }  // namespace gossip::datasets

@@ -51,6 +51,16 @@ bool areUnlikeClasses(const std::set<std::string>& names)
     return withoutDigits.size() == 1;
 }
 
+/// Returns true if a folder may hold a lot, a day, a split or copies of other images. Lots and days have numbers.
+bool isUnlikeSite(const std::string& name)
+{
+    const std::string folded = foldCaseAndWidth(name);
+    const auto isInName = [&folded](std::string_view word) { return folded.find(word) != std::string::npos; };
+    const bool hasOtherWord =
+        std::ranges::any_of(pathComponents("lot/batch/aug/copy/orig/raw/ロット/コピー"), isInName);
+    return hasOtherWord || std::ranges::any_of(folded, isAsciiDigit) || splitOfFolder(name).has_value();
+}
+
 std::string levelsSetting(std::span<const FolderRole> roles)
 {
     std::string list;
@@ -347,6 +357,20 @@ Question FolderLevels::askAboutClasses(std::size_t level) const
     return asked;
 }
 
+/// Returns true if \p level has a few plain names, each above folders such as OK and NG, and no other level is in
+/// doubt. That is the usual layout of sites, and the result names them.
+bool FolderLevels::areEvidentlySites(std::size_t level) const
+{
+    constexpr std::size_t kMaxEvidentSites = 8;
+    const Level& sites = m_levels[level];
+    const std::optional<std::size_t> classLevel = levelOf(FolderRole::label);
+    const bool holdsVerdicts = classLevel && *classLevel > level && hasVerdictName(m_levels[*classLevel].names);
+    const bool hasPlainNames =
+        sites.names.size() <= kMaxEvidentSites && std::ranges::none_of(sites.names, isUnlikeSite);
+    const bool isOnlyDoubt = std::ranges::count(m_levels, true, &Level::isInDoubt) == 1;
+    return sites.role == FolderRole::site && holdsVerdicts && hasPlainNames && isOnlyDoubt;
+}
+
 Question FolderLevels::askAboutSites(std::size_t level) const
 {
     Question asked{
@@ -356,6 +380,10 @@ Question FolderLevels::askAboutSites(std::size_t level) const
                                "lot are never divided between training and test."),
                    {namesAt(level)}},
         .choices = {}};
+    if (areEvidentlySites(level)) {
+        asked.isSafe = true;
+        asked.assumption = {GOSSIP_TEXT("The folders %1 count as sites."), {namesAt(level)}};
+    }
     const FolderRole current = m_levels[level].role;
     const auto offer = [&](FolderRole role, const char* label) {
         const Question::Choice choice{{label, {}}, {settingWith(level, role)}};

@@ -21,7 +21,8 @@ namespace gossip::datasets {
 /// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
 ///    have and that is not named like sites or lots.
 /// 4. Any further level is asked about, as is a class level that is named like something else. There is no question
-///    if all folders of the level are named as sites, such as site_A and site_B.
+///    if all folders of the level are named as sites, such as site_A and site_B. The question is safe for a
+///    few plain names above the classes, as in Osaka/OK and Nagoya/OK.
 class FolderLevels {
 public:
     /// \param samples  Only the usable ones count. If a list or pattern has given them classes, no level is the class.
@@ -61,6 +62,7 @@ private:
     [[nodiscard]] std::string namesAt(std::size_t level) const;
     [[nodiscard]] std::string settingWith(std::size_t level, FolderRole role) const;
     [[nodiscard]] Question askAboutClasses(std::size_t level) const;
+    [[nodiscard]] bool areEvidentlySites(std::size_t level) const;
     [[nodiscard]] Question askAboutSites(std::size_t level) const;
 
     std::vector<Level> m_levels;

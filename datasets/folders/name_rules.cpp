@@ -12,7 +12,6 @@
 #include <map>
 #include <regex>
 #include <set>
-#include <unordered_map>
 #include <utility>
 
 namespace gossip::datasets {
@@ -50,20 +49,6 @@ std::vector<std::string_view> somePathsOf(ImagePaths paths, std::size_t count = 
     return some;
 }
 
-/// Returns the field with the index \p field of a file name without its extension, or an empty string if it has fewer.
-std::string_view fieldOfStem(std::string_view stem, int field)
-{
-    constexpr std::string_view kSeparators = "_. -";
-    for (int skipped = 0; skipped < field; ++skipped) {
-        const std::size_t separator = stem.find_first_of(kSeparators);
-        if (separator == std::string_view::npos) {
-            return {};
-        }
-        stem.remove_prefix(separator + 1);
-    }
-    return stem.substr(0, stem.find_first_of(kSeparators));
-}
-
 /// Splits a path at slashes and at the usual separators within names.
 std::vector<std::string> fieldsOfPath(std::string path)
 {
@@ -78,47 +63,15 @@ std::vector<std::string> fieldsOfPath(std::string path)
     return fields;
 }
 
-/// Returns true if \p field is a word of a class name, as "lead" is of "bent_lead". A bare number may be there by
-/// chance.
-bool isWordOfClassName(std::string_view field, std::string_view className)
+/// Returns the fields of a path or file name, without those that say only whether it is a mask or an image.
+std::vector<std::string> fieldsSharedWithMask(std::string_view name)
 {
-    if (std::ranges::all_of(field, isAsciiDigit)) {
-        return false;
-    }
-    const std::vector<std::string> words = fieldsOfPath(foldCaseAndWidth(className));
-    return std::ranges::count(words, foldCaseAndWidth(field)) > 0;
-}
-
-/// The file names without their extensions, by folder and class.
-using StemsByPlace = std::map<std::pair<std::string_view, std::string_view>, std::vector<std::string_view>>;
-
-/// Returns the number of small groups of images that share a value of a field. It is 0 if the field is no part number,
-/// because somewhere it holds a word of the class name, or one value for most of a large folder.
-std::size_t countPartsByField(const StemsByPlace& stemsByPlace, int field)
-{
-    constexpr std::size_t kMaxViews = 16;
-    std::size_t parts = 0;
-    for (const auto& [place, stems] : stemsByPlace) {
-        const std::string_view className = place.second;
-        std::unordered_map<std::string_view, std::size_t> counts;
-        for (const std::string_view stem : stems) {
-            ++counts[fieldOfStem(stem, field)];
-        }
-        for (const auto& [value, count] : counts) {
-            if (value.empty() || count < 2) {
-                continue;
-            }
-            const bool isSmall = count <= kMaxViews;
-            const bool isMostOfFolder = count > stems.size() / 2;
-            if (isWordOfClassName(value, className) || (isMostOfFolder && !isSmall)) {
-                return 0;
-            }
-            if (isSmall && !isMostOfFolder) {
-                ++parts;
-            }
-        }
-    }
-    return parts;
+    std::vector<std::string> fields = fieldsOfPath(std::string(name));
+    std::erase_if(fields, [](const std::string& field) {
+        const bool isOneWord = wordsOfName(field) == std::vector{toLowerAscii(field)};
+        return isOneWord && (endsWithMaskWord(field) || hasWordAmong(field, "images/image/imgs/img/ground/画像"));
+    });
+    return fields;
 }
 
 /// Fails with a message that names the scenario \p key unless \p pattern is valid and has exactly one group.
@@ -323,6 +276,28 @@ std::vector<std::size_t> findMasks(ImagePaths paths)
     return masks;
 }
 
+bool masksHaveTheirImages(ImagePaths paths, std::span<const std::size_t> masks)
+{
+    // A file name that says "mask" may belong to an image in any folder. Other masks must mirror the folders too.
+    const auto nameKey = [](std::string_view path) { return fieldsSharedWithMask(stemOf(path)); };
+    const auto pathKey = [](std::string_view path) { return fieldsSharedWithMask(path.substr(0, path.rfind('.'))); };
+    std::set<std::vector<std::string>> imageNames;
+    std::set<std::vector<std::string>> imagePaths;
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        if (!std::ranges::binary_search(masks, i)) {
+            imageNames.insert(nameKey(paths[i]));
+            imagePaths.insert(pathKey(paths[i]));
+        }
+    }
+    const auto paired = std::ranges::count_if(masks, [&](std::size_t i) {
+        if (endsWithMaskWord(stemOf(paths[i]))) {
+            return imageNames.contains(nameKey(paths[i]));
+        }
+        return imagePaths.contains(pathKey(paths[i]));
+    });
+    return 10 * paired >= 9 * std::ssize(masks);
+}
+
 Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key)
 {
     GOSSIP_TRY_ASSIGN(const std::regex expression, compilePattern(pattern, key, std::regex::optimize));
@@ -415,45 +390,6 @@ std::string proposeViewPattern(ImagePaths paths)
         }
     }
     return {};
-}
-
-std::string proposePartPattern(ImagePaths paths)
-{
-    constexpr std::size_t kMinParts = 5;  // Fewer are more likely days or machines, and could not be split.
-    const std::vector<std::string_view> tried = somePathsOf(paths);
-    // The first pattern is for exports from Roboflow, which names the copies of an image <original>.rf.<hash>.jpg.
-    for (const char* pattern : {"^(.+)[.]rf[.]", "^(.*[0-9])[ _-](?:aug|flip|rot|crop|tile|cam|view)"}) {
-        const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
-        if (std::set<std::string>(captured.begin(), captured.end()).size() >= kMinParts) {
-            return pattern;
-        }
-    }
-    return {};
-}
-
-std::string proposePartField(std::span<const Sample> samples)
-{
-    constexpr int kMaxFields = 8;
-    constexpr std::size_t kMinParts = 10;
-    StemsByPlace stemsByPlace;
-    for (const Sample& sample : samples) {
-        if (sample.isUsable()) {
-            stemsByPlace[{folderPartOf(sample.name), sample.foundClass}].push_back(stemOf(sample.name));
-        }
-    }
-    std::string best;
-    // A few repeats among many names are chance, so a part is needed for every twenty images.
-    std::size_t needed = std::max(kMinParts, samples.size() / 20);
-    for (int field = 0; field < kMaxFields; ++field) {
-        const std::size_t parts = countPartsByField(stemsByPlace, field);
-        if (parts >= needed) {
-            // A later field must form more parts to replace this one. The pattern skips `field` fields and captures the
-            // next, like fieldOfStem().
-            needed = parts + 1;
-            best = "^(?:[^_. -]*[_. -]){" + std::to_string(field) + "}([^_. -]+)[_. -]";
-        }
-    }
-    return best;
 }
 
 }  // namespace gossip::datasets

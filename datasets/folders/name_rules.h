@@ -33,6 +33,11 @@ std::optional<Split> splitOfFolder(std::string_view name);
 /// such as "mask" or "gt", or a PNG file lies beside a JPEG file of the same name. If all would be masks, none is.
 std::vector<std::size_t> findMasks(ImagePaths paths);
 
+/// Returns true if nine tenths of the \p masks are named after another image, as 12_mask.png is after 12.png, and
+/// masks/dent/12.png after images/dent/12.jpg. A class that happens to be called "mask" or "label" is not.
+/// \param masks  A result of findMasks().
+bool masksHaveTheirImages(ImagePaths paths, std::span<const std::size_t> masks);
+
 /// Returns for each path what the one group of \p pattern captures in the file name, or an empty string if the pattern
 /// does not match. Fails if \p pattern is not a regular expression with one group.
 /// \param key  The scenario key that the error names.
@@ -63,15 +68,5 @@ Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern
 /// Returns a pattern for findViews() if nearly all paths name a camera or side, and many differ in nothing else, as
 /// top/12.png and bottom/12.png do.
 std::string proposeViewPattern(ImagePaths paths);
-
-/// Returns a pattern that groups the copies or views of a part, such as OK/12_flip.png and OK/12_cam2.png, or an empty
-/// string if the names show none.
-std::string proposePartPattern(ImagePaths paths);
-
-/// Splits the file names at _ - . and blanks, and returns a pattern for the field that forms the most small groups
-/// of images, or an empty string if none forms many. A group lies within one folder and class,
-/// because counters usually restart in each. A field that holds a word of a class name is no part number. For example,
-/// the second field groups OK/img_12_a.png with OK/img_12_b.png.
-std::string proposePartField(std::span<const Sample> samples);
 
 }  // namespace gossip::datasets

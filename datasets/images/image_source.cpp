@@ -3,10 +3,12 @@
 
 #include "datasets/common/label_names.h"
 #include "datasets/folders/folder_levels.h"
+#include "datasets/folders/name_fields.h"
 #include "datasets/folders/name_rules.h"
 #include "datasets/images/lists/image_list.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/text/class_names.h"
+#include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
@@ -17,6 +19,8 @@
 
 namespace gossip::datasets {
 namespace {
+
+constexpr const char* kPartPatternKey = "dataset.import.part_pattern";
 
 /// Returns true if the columns are named like the annotations for object detection.
 bool hasBoundingBoxes(const CsvTable& list)
@@ -148,7 +152,8 @@ private:
     void warnOfUnusedTable();
     void insertAddedImages();
     Result<void> groupViews();
-    Result<void> readPartPattern();
+    Result<void> readParts();
+    Result<void> capturePartsBy(const std::string& pattern);
     [[nodiscard]] Error noClassesError() const;
     Result<std::vector<std::string>> capture(const std::string& pattern, const char* key) const;
 
@@ -177,7 +182,7 @@ Result<void> ImageReading::run()
     warnOfUnusedTable();
     insertAddedImages();
     GOSSIP_TRY(groupViews());
-    return readPartPattern();
+    return readParts();
 }
 
 /// Returns true if the settings make a level of folders the class.
@@ -271,7 +276,10 @@ void ImageReading::leaveOutMasks()
                         {std::to_string(masks.size()), manifest.samples[masks.front()].name}},
              .choices = {{{GOSSIP_TEXT("Leave the masks out"), {}}, {importTextSetting("skip_masks", "yes")}},
                          {{GOSSIP_TEXT("They are ordinary images"), {}}, {importTextSetting("skip_masks", "no")}}},
-             .samples = masks});
+             .isSafe = masksHaveTheirImages(m_paths, masks),
+             .samples = masks,
+             .assumption = {GOSSIP_TEXT("Files that are named like masks are left out: %1, such as %2."),
+                            {formatCount(masks.size()), manifest.samples[masks.front()].name}}});
     }
 }
 
@@ -397,6 +405,9 @@ Result<void> ImageReading::readFolders()
     const ClassPattern inNames = needsClasses ? proposeClassesInFileNames() : ClassPattern();
     const FolderLevels levels(manifest.samples, m_options.levels, inNames);
     layout.levels = levels.describe();
+    if (const auto split = levels.levelOf(FolderRole::split); split && m_options.splitColumn == kNone) {
+        layout.levels[*split].role = FolderRole::ignore;  // buildDataset() drops the split that these folders give.
+    }
     GOSSIP_TRY(checkGivenLevelsExist());
     const bool hasClassFolders = levels.levelOf(FolderRole::label).has_value();
     if (!inNames.pattern.empty() && !hasClassFolders) {
@@ -410,6 +421,7 @@ Result<void> ImageReading::readFolders()
     // Images without classes are taken as good parts only if nothing suggests that they have labels. A folder such as
     // NG, or a table that could not be used as a list, does suggest that, and leads to an error below.
     const bool isUnsorted = lacksClasses && !levels.namesVerdicts() && m_scan.listProblem.text.empty();
+    manifest.isUnsorted = isUnsorted;
     bool hasClasses = false;
     for (Sample& sample : manifest.samples) {
         levels.applyTo(sample);
@@ -531,46 +543,52 @@ Result<void> ImageReading::groupViews()
              .choices = {{{GOSSIP_TEXT("Judge them together"), {}},
                           {importTextSetting("view_pattern", manifest.viewPattern)}},
                          {{GOSSIP_TEXT("Judge each image"), {}}, {importTextSetting("view_pattern", kNone)}}},
-             .isSafe = true});
+             .isSafe = true,
+             .assumption = {GOSSIP_TEXT("Images that differ only in a name such as \"%1\" count as views of one part."),
+                            {example->view}}});
     }
     return {};
 }
 
-Result<void> ImageReading::readPartPattern()
+/// Applies the fields or the regular expression that the settings give for the part. Nothing is guessed here, because
+/// names alone cannot tell a part number from a time or a counter; see proposePartFields().
+Result<void> ImageReading::readParts()
 {
-    const bool hasParts = std::ranges::any_of(manifest.samples, [](const Sample& each) { return !each.part.empty(); });
-    const bool isOpen = m_options.partPattern.empty() && !hasParts;
-    std::string pattern = m_options.partPattern;
-    if (isOpen) {
-        pattern = proposePartPattern(m_paths);
+    const std::string& pattern = m_options.partPattern;
+    const bool isGiven = !pattern.empty() && pattern != kNone;
+    const auto hasPart = [](const Sample& each) { return !each.part.empty(); };
+    if (isGiven || std::ranges::none_of(manifest.samples, hasPart)) {
+        layout.names.examples = exampleNameFields(manifest.samples);
     }
-    if (isOpen && pattern.empty()) {
-        pattern = proposePartField(manifest.samples);
-    }
-    if (pattern.empty() || pattern == kNone) {
+    if (!isGiven) {
         return {};
     }
-    GOSSIP_TRY_ASSIGN(const auto captured, capture(pattern, "dataset.import.part_pattern"));
+    if (const std::optional<FieldNumbers> fields = fieldsOfPartPattern(pattern)) {
+        layout.names.part = *fields;
+        assignPartsByFields(manifest.samples, *fields);
+    } else if (pattern.find('(') != std::string::npos) {
+        GOSSIP_TRY(capturePartsBy(pattern));
+    } else {
+        return error(GOSSIP_TEXT("%1: \"%2\" names no field of the file names; examples are %3"),
+                     {kPartPatternKey, pattern, "field2, field1+field2, folder+field1, (none)"});
+    }
+    layout.names.meaning = describeNamedParts(manifest.samples, /*isProposed=*/false);
+    if (layout.names.meaning.text.empty()) {
+        return error(GOSSIP_TEXT("%1: \"%2\" matches no file name; one of them is %3"),
+                     {kPartPatternKey, pattern, std::string(fileNameOf(m_paths.front()))});
+    }
+    return {};
+}
+
+Result<void> ImageReading::capturePartsBy(const std::string& pattern)
+{
+    GOSSIP_TRY_ASSIGN(const auto captured, captureInFileNames(m_paths, pattern, kPartPatternKey));
     const std::set<std::string_view> parts(captured.begin(), captured.end());
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         // An original such as 12.png belongs to the part of its copies, such as 12_flip.png.
         const std::string_view stem = stemOf(m_paths[i]);
         const bool isOriginal = captured[i].empty() && parts.contains(stem);
         manifest.samples[i].part = isOriginal ? std::string(stem) : captured[i];
-    }
-    // The user is asked only about a guessed pattern. With views there is no such question, because the views of a part
-    // stay together whatever the answer is.
-    if (isOpen && std::ranges::none_of(manifest.samples, &Sample::isView)) {
-        const std::string_view firstNamedPart = *parts.upper_bound("");
-        manifest.questions.push_back(
-            {.kind = Question::Kind::part,
-             .text = {GOSSIP_TEXT("Do the file names tell which images show the same part?"), {}},
-             .detail = {GOSSIP_TEXT("Several names have a field such as \"%1\" in common, like copies or views of one "
-                                    "part. Testing on a part that was trained on makes the results look too good."),
-                        {std::string(firstNamedPart)}},
-             .choices = {{{GOSSIP_TEXT("Keep them together"), {}}, {importTextSetting("part_pattern", pattern)}},
-                         {{GOSSIP_TEXT("They are different parts"), {}}, {importTextSetting("part_pattern", kNone)}}},
-             .isSafe = true});
     }
     return {};
 }

@@ -40,7 +40,7 @@ struct ImageManifest {
     std::shared_ptr<const ImageFiles> files;  ///< The same as ImageScan::files, so that decoded images can be kept.
 };
 
-/// Applies the roles, and asks about the list, the classes, the sites, the part and masks. Samples that cannot be used
+/// Applies the roles, and asks about the list, the classes, the sites, the views and masks. Samples that cannot be used
 /// have a reason. Fails with a remedy if the roles do not fit the source or if no image gets a class.
 Result<ImageManifest> manifestOf(const ImageScan& scan, const ImportSpec& options);
 

@@ -2,6 +2,7 @@
 #include "datasets/import/class_labels.h"
 
 #include "datasets/common/label_names.h"
+#include "datasets/io/file_names.h"
 #include "datasets/tables/column_roles.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
@@ -14,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <span>
 #include <string_view>
 
 namespace gossip::datasets {
@@ -203,11 +205,12 @@ void askAboutSeveralGoodClasses(ImportReport& report, const std::vector<std::str
 {
     const std::vector<std::string> good = classesThatSeemGood(names, report.goodClass);
     // Both answers set the good class and rewrite `dataset.import.classes`, which would undo any merging or renaming by
-    // the user. There is no question either if all classes seem good, because merging them would leave only one.
+    // the user. There is no question either if all classes of a table seem good, because it needs defective rows.
     const bool isAnswered = !options.classes.empty() && !options.goodClass.empty();
     const bool hasRearrangedClasses =
         std::ranges::any_of(options.classes, [](const auto& each) { return each.second != std::vector{each.first}; });
-    if (good.size() < 2 || good.size() == names.size() || isAnswered || hasRearrangedClasses) {
+    const bool wouldLeaveNoDefects = good.size() == names.size() && report.layout.kind == SourceKind::table;
+    if (good.size() < 2 || wouldLeaveNoDefects || isAnswered || hasRearrangedClasses) {
         return;
     }
     report.goodClass = good.front();
@@ -237,6 +240,35 @@ Question askAboutGoodClass(std::vector<ClassReport> classes)
     return question;
 }
 
+/// Returns true if a folder or the file in \p path has a word for a defect, and does not deny it.
+bool mentionsDefect(const std::string& path)
+{
+    return std::ranges::any_of(pathComponents(path), [](std::string_view name) {
+        // A name that mentions a defect stays bad or unclear even beside a good word.
+        const ClassMeaning besideGood = meaningOfClassName("ok " + std::string(name));
+        return besideGood == ClassMeaning::defect || besideGood == ClassMeaning::unknown;
+    });
+}
+
+/// Returns true for a name that says only that a folder holds images.
+bool isPlainFolderName(const std::string& name)
+{
+    const std::vector<std::string_view> plain =
+        pathComponents("images/image/imgs/img/photos/pictures/data/dataset/all/train/training/画像/写真");
+    return std::ranges::count(plain, classKey(name)) > 0;
+}
+
+Question askWhetherAllAreGood(const std::string& examplePath)
+{
+    return {.kind = Question::Kind::goodClass,
+            .text = {GOSSIP_TEXT("Do all of these images show good parts?"), {}},
+            .detail = {GOSSIP_TEXT("There is only one class, with images such as %1. If they show defects, add good "
+                                   "parts in a folder named OK."),
+                       {examplePath}},
+            .choices =
+                yesOrNoChoices(tableSetting("good_class", kDefaultGoodClass), tableSetting("good_class", kNone))};
+}
+
 }  // namespace
 
 bool suggestsMissingLabel(const std::string& className)
@@ -255,8 +287,9 @@ void excludeSample(Sample& sample, const char* reason)
     sample.reason = {reason, {}};
 }
 
-void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec)
+void takeOnlyClassAsGood(Manifest& manifest, std::size_t imagesInSource, const DatasetSpec& spec)
 {
+    const std::span samples = std::span(manifest.samples).first(imagesInSource);
     const bool namesClasses = !spec.classes.empty() || !spec.import->classes.empty();
     const bool namesOtherGoodClass = !spec.import->goodClass.empty() && spec.import->goodClass != kDefaultGoodClass;
     const std::set<std::string> names = foundClassesOf(samples);
@@ -266,8 +299,15 @@ void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec)
     const std::string& name = *names.begin();
     // The name of a defect type is recognized by its negation, as in "no scratch".
     const bool isDefectType = meaningOfClassName("no " + name) == ClassMeaning::good;
-    if (isDefectType || meaningOfClassName(name) != ClassMeaning::unknown) {
+    const bool isVerdict = isDefectType || meaningOfClassName(name) != ClassMeaning::unknown;
+    if (isVerdict && !manifest.isUnsorted) {
         return;
+    }
+    const Sample& example = *std::ranges::find(samples, name, &Sample::foundClass);
+    const std::string path = std::string(fileNameOf(spec.path)) + "/" + example.name;
+    const bool hasOwnName = !manifest.isUnsorted && !isPlainFolderName(name);
+    if (spec.import->goodClass.empty() && (hasOwnName || mentionsDefect(path))) {
+        manifest.questions.push_back(askWhetherAllAreGood(path));
     }
     for (Sample& sample : samples) {
         if (!sample.foundClass.empty()) {

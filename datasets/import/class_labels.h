@@ -4,7 +4,8 @@
 #include "datasets/common/import_report.h"
 #include "engine/core/spec/import_spec.h"
 
-#include <span>
+#include <cstddef>
+#include <string>
 
 /// Turns the class names that were found in a source into the classes and labels of the dataset.
 namespace gossip::datasets {
@@ -16,8 +17,10 @@ bool suggestsMissingLabel(const std::string& className);
 /// \param reason  A GOSSIP_TEXT.
 void excludeSample(Sample& sample, const char* reason);
 
-/// If all samples have one class whose name says nothing, such as "images", renames it to kDefaultGoodClass.
-void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec);
+/// If the images have no class, or only one whose name is no verdict, they get kDefaultGoodClass. That raises a
+/// question if their path mentions a defect, or if their class has a name of its own, unlike "images".
+/// \param imagesInSource  The samples after these were added in a review, and keep their classes.
+void takeOnlyClassAsGood(Manifest& manifest, std::size_t imagesInSource, const DatasetSpec& spec);
 
 /// Sets Sample::label and the names of the report's classes. Classes are merged and ordered as \p spec says. If there
 /// is no good class, those with a single sample are left out with a warning. Unless \p spec lists the classes, a name

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/data_warnings.h"
 
+#include "datasets/folders/name_rules.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/key_hint.h"
@@ -38,19 +39,23 @@ void addConflictWarning(ImportReport& report)
 }
 
 /// Names the classes of which a study tests so few samples that their results are rough. It is serious unless two
-/// classes have enough.
+/// classes have enough. If a given split keeps further samples of them from the test, five folds are offered.
 void addFewSamplesWarning(ImportReport& report, bool hasGivenTest)
 {
     constexpr std::size_t kMinTestedSamples = 10;
     constexpr std::size_t kShown = 10;
     std::vector<std::string> rareClasses;
     std::size_t measurable = 0;
+    std::size_t rareSamples = 0;
+    std::size_t rareTested = 0;
     for (const ClassReport& counts : report.classes) {
         const std::size_t tested = hasGivenTest ? counts.test : counts.total();  // Five folds test every sample.
         if (tested >= kMinTestedSamples) {
             ++measurable;
         } else if (counts.total() > 0) {
             rareClasses.push_back("\"" + counts.name + "\" (" + formatCount(tested) + ")");
+            rareSamples += counts.total();
+            rareTested += tested;
         }
     }
     if (rareClasses.empty()) {
@@ -64,8 +69,14 @@ void addFewSamplesWarning(ImportReport& report, bool hasGivenTest)
         list += ", …";
     }
     const char* text = GOSSIP_TEXT("Only a few samples of %1 can be tested, so the results for them are rough");
-    report.warnings.push_back(
-        {.kind = DataWarning::Kind::tooFewSamples, .serious = measurable < 2, .text = {text, {list}}});
+    DataWarning warning{.kind = DataWarning::Kind::tooFewSamples, .serious = measurable < 2, .text = {text, {list}}};
+    const auto hasGivenSplit = [](const Sample& each) { return each.givenSplit.has_value(); };
+    if (rareSamples > rareTested && std::ranges::any_of(report.samples, hasGivenSplit)) {
+        warning.text = {GOSSIP_TEXT("%1. Without the given split, five folds would test all %2 of them"),
+                        {warning.text, formatCount(rareSamples)}};
+        warning.remedy = {{GOSSIP_TEXT("Test all in five folds"), {}}, {importTextSetting("split_column", kNone)}};
+    }
+    report.warnings.push_back(std::move(warning));
 }
 
 void addIdleSiteWarning(ImportReport& report)
@@ -136,6 +147,9 @@ std::vector<DataWarning> joinByKind(std::vector<DataWarning> warnings)
         } else {
             same->text = {GOSSIP_TEXT("%1. %2"), {same->text, warning.text}};
             same->samples.insert(same->samples.end(), warning.samples.begin(), warning.samples.end());
+            if (warning.remedy) {
+                same->remedy = warning.remedy;
+            }
         }
     }
     return joined;
@@ -212,6 +226,14 @@ LocalizedText summarizeReport(const ImportReport& report)
     return {siteSummaryTemplate(report), {formatCount(report.sites.size()), classes}};
 }
 
+LocalizedText assumptionOf(const Question& question)
+{
+    if (!question.assumption.text.empty()) {
+        return question.assumption;
+    }
+    return {GOSSIP_TEXT("The study takes “%2” as the answer to “%1”"), {question.text, question.choices.front().label}};
+}
+
 void appendWarningSentence(LocalizedText& text, const LocalizedText& sentence)
 {
     if (text.text.empty()) {
@@ -238,10 +260,12 @@ void finishReport(ImportReport& report, bool hasGivenTest)
 DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec)
 {
     DataWarnings warnings;
+    if (!report.layout.names.meaning.text.empty()) {
+        warnings.assumptions.push_back(report.layout.names.meaning);
+    }
     for (const Question& question : report.questions) {
         if (question.isSafe) {
-            warnings.assumptions.push_back({GOSSIP_TEXT("The study takes “%2” as the answer to “%1”"),
-                                            {question.text, question.choices.front().label}});
+            warnings.assumptions.push_back(assumptionOf(question));
         } else {
             warnings.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
         }

@@ -301,6 +301,11 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
 {
     const std::unordered_set<std::string> excluded = excludedNames(*spec.import);
     GOSSIP_TRY(checkUsableSamples(report, excluded));
+    if (spec.import->splitColumn == kNone) {  // This also declines a split that folders or the names of tables give.
+        for (Sample& sample : report.samples) {
+            sample.givenSplit.reset();
+        }
+    }
     const Answer keepsSimilar = spec.split.keepSimilarTogether;
     std::span<const SamplePair> keptTogether;
     if (keepsSimilar != Answer::no) {

@@ -25,28 +25,6 @@ std::uint32_t rootOf(PartNumbers& parents, std::size_t sample)
     return parents[sample];
 }
 
-/// Returns the classes of which one part holds at least nine tenths. Those too small to fill five folds are left out.
-std::set<std::string> findClassesInOnePart(std::span<const Sample> samples, const PartNumbers& parts)
-{
-    constexpr std::size_t kMinClassSize = 5;
-    std::map<std::string_view, std::size_t> classSizes;
-    std::map<std::pair<std::string_view, std::uint32_t>, std::size_t> countsByClassAndPart;
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (samples[i].isUsed()) {
-            ++classSizes[samples[i].foundClass];
-            ++countsByClassAndPart[{samples[i].foundClass, parts[i]}];
-        }
-    }
-    std::set<std::string> classes;
-    for (const auto& [classAndPart, count] : countsByClassAndPart) {
-        const std::size_t size = classSizes[classAndPart.first];
-        if (size >= kMinClassSize && 10 * count >= 9 * size) {
-            classes.emplace(classAndPart.first);
-        }
-    }
-    return classes;
-}
-
 }  // namespace
 
 PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePair> similar)
@@ -79,6 +57,27 @@ PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePai
         parents[i] = rootOf(parents, i);
     }
     return parents;
+}
+
+std::set<std::string> findClassesInOnePart(std::span<const Sample> samples, const PartNumbers& parts)
+{
+    constexpr std::size_t kMinClassSize = 5;
+    std::map<std::string_view, std::size_t> classSizes;
+    std::map<std::pair<std::string_view, std::uint32_t>, std::size_t> countsByClassAndPart;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (samples[i].isUsable()) {
+            ++classSizes[samples[i].foundClass];
+            ++countsByClassAndPart[{samples[i].foundClass, parts[i]}];
+        }
+    }
+    std::set<std::string> classes;
+    for (const auto& [classAndPart, count] : countsByClassAndPart) {
+        const std::size_t size = classSizes[classAndPart.first];
+        if (size >= kMinClassSize && 10 * count >= 9 * size) {
+            classes.emplace(classAndPart.first);
+        }
+    }
+    return classes;
 }
 
 std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, const PartNumbers& parts)
@@ -173,6 +172,7 @@ std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, s
         {{GOSSIP_TEXT("Yes, keep them together"), {}}, {"dataset.split.keep_similar_together=yes"}});
     question.choices.push_back({{GOSSIP_TEXT("No"), {}}, {"dataset.split.keep_similar_together=no"}});
     question.isSafe = true;
+    question.assumption.text = GOSSIP_TEXT("Images that look nearly the same count as one part.");
     return question;
 }
 

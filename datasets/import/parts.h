@@ -6,7 +6,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -19,6 +21,9 @@ using PartNumbers = std::vector<std::uint32_t>;
 
 /// Joins the usable samples that have the same Sample::part, Sample::viewOf or content, or are a \p similar pair.
 PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePair> similar);
+
+/// Returns the classes of which one part holds at least nine tenths. Those too small to fill five folds are left out.
+std::set<std::string> findClassesInOnePart(std::span<const Sample> samples, const PartNumbers& parts);
 
 /// Returns the warning about parts whose used samples lie in more than one split, if there are any. It is serious
 /// if they hold more than 2 % of the test samples.

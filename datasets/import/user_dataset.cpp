@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/user_dataset.h"
 
+#include "datasets/folders/name_fields.h"
 #include "datasets/import/class_labels.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/dataset_builder.h"
 #include "datasets/import/image_warnings.h"
 #include "datasets/import/near_duplicates.h"
+#include "datasets/import/part_fields.h"
 #include "datasets/io/source.h"
 #include "engine/core/text/string_utils.h"
 
@@ -43,6 +45,19 @@ void applyDecoding(std::span<Sample> samples, const DecodedImages& decoded)
             samples[i].contentHash = decoded.metadata[i].contentHash;
             samples[i].reason = decoded.metadata[i].rejection;
         }
+    }
+}
+
+/// Applies proposePartFields(), unless the parts are known from folders, a list or the views.
+void proposePartsFromNames(std::span<Sample> samples, std::span<const SamplePair> similar, NameFields& names)
+{
+    if (names.examples.empty() || std::ranges::any_of(samples, &Sample::isView)) {
+        return;
+    }
+    names.part = proposePartFields(samples, similar);
+    if (!names.part.empty()) {
+        assignPartsByFields(samples, names.part);
+        names.meaning = describeNamedParts(samples, /*isProposed=*/true);
     }
 }
 
@@ -199,13 +214,17 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     GOSSIP_TRY_ASSIGN(ImageManifest found, manifestOf(*m_images, *spec.import));
     if (m_images->listProblem.text.empty()) {  // Otherwise, the list may have been meant to give the classes.
         const std::size_t imagesInSource = found.files->files().size() - m_images->added.size();
-        takeOnlyClassAsGood(std::span(found.manifest.samples).first(imagesInSource), spec);
+        takeOnlyClassAsGood(found.manifest, imagesInSource, spec);
     }
     const std::string viewPattern = found.manifest.viewPattern;
     ImportReport report = reportOf(std::move(found.manifest), spec);
     GOSSIP_TRY(decode(spec, progress));
     applyDecoding(report.samples, *m_decoded);
     GOSSIP_TRY(findSimilar(report.samples, progress));
+    if (spec.import->partPattern.empty()) {
+        proposePartsFromNames(report.samples, m_similar, m_layout.names);
+        report.layout = m_layout;
+    }
     Result<Dataset> data = buildCorrected(report, m_similar, spec);
     if (!data) {
         return withAssumptions(data.error(), report);

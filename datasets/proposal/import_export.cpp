@@ -75,6 +75,9 @@ void addLayout(Json& json, const datasets::Layout& layout)
     if (!layout.classPattern.empty()) {
         json["class_pattern"] = layout.classPattern;
     }
+    if (!layout.names.examples.empty()) {
+        json["name_fields"] = {{"examples", layout.names.examples}, {"part", layout.names.part}};
+    }
     for (const datasets::Column& column : layout.columns) {
         json["columns"].push_back(
             {{"name", column.name}, {"role", nameOf(column.role)}, {"reason", column.reason.str()}});
@@ -88,6 +91,11 @@ void addLayout(Json& json, const datasets::Layout& layout)
     }
 }
 
+Json choiceJson(const datasets::Question::Choice& choice)
+{
+    return {{"label", choice.label.str()}, {"settings", choice.settings}};
+}
+
 Json questionJson(const datasets::Question& question)
 {
     Json json{{"kind", nameOf(question.kind)},
@@ -95,7 +103,7 @@ Json questionJson(const datasets::Question& question)
               {"text", question.text.str()},
               {"detail", question.detail.str()}};
     for (const datasets::Question::Choice& choice : question.choices) {
-        json["choices"].push_back({{"label", choice.label.str()}, {"settings", choice.settings}});
+        json["choices"].push_back(choiceJson(choice));
     }
     return json;
 }
@@ -106,6 +114,9 @@ Json warningJson(const datasets::DataWarning& warning, const datasets::ImportRep
               {"serious", warning.serious},
               {"text", warning.text.str()},
               {"samples", Json::array()}};
+    if (warning.remedy) {
+        json["remedy"] = choiceJson(*warning.remedy);
+    }
     for (const std::size_t sample : warning.samples) {
         json["samples"].push_back(report.samples[sample].name);
     }

@@ -14,6 +14,8 @@
 #include <cmath>
 #include <functional>
 #include <set>
+#include <span>
+#include <tuple>
 #include <utility>
 
 namespace gossip::datasets {
@@ -53,6 +55,7 @@ public:
     {
         summarize(/*label=*/std::nullopt);
         applySettings();
+        leaveOutRemarks();
         proposeSplit();
         proposeSite();
         proposeLabel();
@@ -109,6 +112,10 @@ private:
     [[nodiscard]] bool followsTheClass(std::size_t column) const;
     [[nodiscard]] double explainedVarianceShare(std::size_t column) const;
     [[nodiscard]] double scoreAsUnnamedProduct(std::size_t column) const;
+    [[nodiscard]] bool isMostlyFilled(std::size_t column) const
+    {
+        return 10 * m_cells[column].filled >= 9 * m_used.size();
+    }
     [[nodiscard]] bool isTime(std::size_t column) const;
     [[nodiscard]] LocalizedText reasonToSkip(std::size_t column) const;
 
@@ -123,6 +130,7 @@ private:
     /// Summarizes the columns over the rows that have no problem and, if \p label is given, a class in that column.
     void summarize(std::optional<std::size_t> label);
     void applySettings();
+    void leaveOutRemarks();
     void proposeSplit();
     void proposeSite();
     void proposeLabel();
@@ -194,6 +202,19 @@ std::optional<std::size_t> RoleChooser::propose(const std::string& setting, Role
     return column;
 }
 
+/// Remarks are often written after the inspection, so they would give the class away.
+void RoleChooser::leaveOutRemarks()
+{
+    for (std::size_t column = 0; column < m_cells.size(); ++column) {
+        const CellSummary& cells = m_cells[column];
+        const bool isClassInDisguise = cells.hasVerdicts && isMostlyFilled(column);
+        if (isOpen(column) && nameEndsIn(column, ColumnWord::remark) && !cells.isNumeric() && !isClassInDisguise) {
+            assign(column, Role::unused);
+            m_roles.columns[column].reason.text = kRemarksReason;
+        }
+    }
+}
+
 void RoleChooser::proposeSplit()
 {
     propose(m_options.splitColumn, Role::split, [this](std::size_t column) {
@@ -241,7 +262,15 @@ void RoleChooser::proposeLabel()
         return;
     }
     const auto evidence = [this](std::size_t column) { return match(column, ColumnWord::label); };
-    std::ranges::stable_sort(candidates, std::greater<>(), evidence);
+    const auto isNamed = [&](std::size_t column) { return evidence(column) >= WordMatch::last; };
+    const auto hasVerdicts = [this](std::size_t column) {
+        return m_cells[column].hasVerdicts && isMostlyFilled(column);
+    };
+    // Tuples compare from the left, so a name such as "result" counts most.
+    std::ranges::stable_sort(candidates, std::greater<>(), [&](std::size_t column) {
+        const bool hasClearName = evidence(column) == WordMatch::whole;
+        return std::tuple(hasClearName, isNamed(column), hasVerdicts(column), isMostlyFilled(column), evidence(column));
+    });
     assign(candidates.front(), Role::label);
     const bool hasOneClearName = std::ranges::count(candidates, WordMatch::whole, evidence) == 1;
     if (candidates.size() == 1 || hasOneClearName) {
@@ -251,7 +280,10 @@ void RoleChooser::proposeLabel()
                       .text = {GOSSIP_TEXT("Which column holds the class?"), {}},
                       .detail = {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
                       .choices = {}};
-    question.isSafe = evidence(candidates.front()) == WordMatch::last && evidence(candidates[1]) == WordMatch::none;
+    const auto hasNoLabelWord = [&](std::size_t column) { return evidence(column) == WordMatch::none; };
+    const std::span others = std::span(candidates).subspan(1);
+    const bool hasOnlyVerdicts = hasVerdicts(candidates.front()) && std::ranges::none_of(others, hasVerdicts);
+    question.isSafe = (isNamed(candidates.front()) || hasOnlyVerdicts) && std::ranges::all_of(others, hasNoLabelWord);
     candidates.resize(std::min(candidates.size(), kMaxChoices));
     for (const std::size_t column : candidates) {
         question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("label_column", nameOf(column))}});
@@ -336,8 +368,7 @@ bool RoleChooser::mayBeProduct(std::size_t column) const
     const CellSummary& cells = m_cells[column];
     const bool hasFewValues =
         cells.distinct > 1 && cells.distinct <= kMaxProducts && kMinRowsPerProduct * cells.distinct <= cells.filled;
-    const bool isMostlyFilled = 10 * cells.filled >= 9 * m_used.size();
-    return hasFewValues && isMostlyFilled && !isTime(column) && !isLot(column);
+    return hasFewValues && isMostlyFilled(column) && !isTime(column) && !isLot(column);
 }
 
 /// Returns true if nearly every value comes with only one class, as the values of a part or of a defect type do.

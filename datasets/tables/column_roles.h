@@ -13,7 +13,8 @@
 /// Gives each column of a table a role. The settings come first, and these rules propose the rest, in this order:
 /// 1. The split column is called "split", or most of its cells are names such as train and test.
 /// 2. The site column has a word such as "site" in its name, and 2 to 64 values.
-/// 3. The class column has few values. A name such as "result" is preferred, and then the last column.
+/// 3. The class column has few values. A name such as "result" is preferred, then cells such as OK and NG, then a
+///    column with few blanks, and then the last one. Text under a name such as "comments" is unused, and gets no role.
 /// 4. A lot column is called so, however few values it has. It is the part column.
 /// 5. The product column is called so, or else its values divide a measurement into separate ranges.
 /// 6. Without lots, the part column has ten or more values that repeat, and a name such as "part no" or too many for a
@@ -25,7 +26,8 @@
 /// - The site is asked about unless its whole name is a word for a site. Without a site column, a safe question offers
 ///   the categories.
 /// - The class is asked about unless only one column fits, or exactly one whole name is a word for the class. The
-///   question is safe if only one name, such as "Machine failure", ends in such a word.
+///   question is safe if only one name, such as "Machine failure", ends in such a word, or if none has one and only
+///   one column holds verdicts.
 /// - The part is always asked about, in a safe question.
 namespace gossip::datasets {
 

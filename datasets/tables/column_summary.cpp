@@ -14,6 +14,7 @@
 #include <functional>
 #include <map>
 #include <numeric>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -46,7 +47,10 @@ const std::vector<std::string>& usualColumnWords(ColumnWord word)
         {ColumnWord::identifier, {"id", "no", "nr", "serial", "serial number", "sn", "番号", "連番", "シリアル"}},
         {ColumnWord::date,
          {"date", "datetime", "timestamp", "日付", "日時", "年月日", "製造日", "生産日", "検査日", "測定日"}},
-        {ColumnWord::time, {"time", "t", "date", "datetime", "timestamp", "elapsed", "日時", "日付", "時刻", "時間"}}};
+        {ColumnWord::time, {"time", "t", "date", "datetime", "timestamp", "elapsed", "日時", "日付", "時刻", "時間"}},
+        {ColumnWord::remark,
+         {"comment", "comments", "remark", "remarks", "note", "notes", "memo", "備考", "摘要", "所見", "特記事項",
+          "コメント", "メモ"}}};
     return kWords.at(word);
 }
 
@@ -171,6 +175,15 @@ void countTextCell(CellSummary& summary, std::string_view cell, bool isNewValue)
 
 using CellCounts = std::unordered_map<std::string_view, std::size_t>;  ///< How often each value occurs.
 
+std::set<std::string_view> valuesCountedIn(const CellCounts& counts)
+{
+    std::set<std::string_view> values;
+    for (const auto& [value, count] : counts) {
+        values.insert(value);
+    }
+    return values;
+}
+
 std::size_t countCellsWithSplitNames(const CellCounts& counts)
 {
     std::size_t cells = 0;
@@ -258,6 +271,7 @@ CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> u
     summary.distinct = counts.size();
     if (counts.size() <= kMaxCategories) {
         summary.splitNames = countCellsWithSplitNames(counts);
+        summary.hasVerdicts = holdsBothVerdicts(valuesCountedIn(counts));
     }
     summary.inCategories = countCellsWithFrequentValues(counts);
     return summary;

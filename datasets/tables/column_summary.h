@@ -12,9 +12,12 @@ namespace gossip::datasets {
 
 /// A group of words that occur in the names of columns. `kind` has other things that a column can name, such as
 /// "machine" and "operator". `code` has words such as "code" and "name", and `identifier` has "id" and "no".
-enum class ColumnWord { label, site, split, part, lot, product, kind, identifier, code, date, time };
+enum class ColumnWord { label, site, split, part, lot, product, kind, identifier, code, date, time, remark };
 /// How a name contains one of the usual words for a role, from the weakest evidence to the strongest.
 enum class WordMatch { none, inside, last, whole };
+
+/// The Column::reason of a column that is named with a ColumnWord::remark.
+inline constexpr const char* kRemarksReason = GOSSIP_TEXT("it holds remarks");
 
 /// Compares without regard to case and width, and ignores what follows an opening bracket, such as a unit.
 WordMatch matchColumnName(std::string_view name, ColumnWord word);
@@ -34,6 +37,7 @@ struct CellSummary {
     std::size_t risesByOne = 0;
     std::size_t runs = 0;  ///< The stretches of equal cells.
     bool hasFractions = false;
+    bool hasVerdicts = false;  ///< See holdsBothVerdicts().
 
     /// Returns true if most cells are plain numbers, or if the column has many amounts and little else.
     [[nodiscard]] bool isNumeric() const;

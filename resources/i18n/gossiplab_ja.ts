@@ -4564,14 +4564,6 @@
         <translation>%1のフォルダー、ファイル名、CSVリストのいずれからもクラスが分かりません。物体検出用のアノテーションは読み込みません。画像をクラスごとのフォルダーに分けてください</translation>
     </message>
     <message>
-        <source>Keep them together</source>
-        <translation>まとめて扱う</translation>
-    </message>
-    <message>
-        <source>They are different parts</source>
-        <translation>別々の部品です</translation>
-    </message>
-    <message>
         <source>%1 has no column &quot;%2&quot;, or it has two roles; choose among %3</source>
         <translation>%1に列「%2」がないか、この列に2つの役割が指定されています。%3から選択してください</translation>
     </message>
@@ -4888,10 +4880,6 @@
         <translation>ファイル名の部品のパターン</translation>
     </message>
     <message>
-        <source>A regular expression whose one capture group finds the part in a file name, such as ^([^_]+)_.</source>
-        <translation>ファイル名から部品を取り出す正規表現です。キャプチャーグループを1つ含めます。例：^([^_]+)_</translation>
-    </message>
-    <message>
         <source>The column that holds the class to predict. If it is empty, one is proposed.</source>
         <translation>判定するクラスが入っている列です。空欄の場合は候補を提案します。</translation>
     </message>
@@ -4906,10 +4894,6 @@
     <message>
         <source>The column that names the part or lot, or (none). The samples of one part stay in one split.</source>
         <translation>部品やロットを示す列です。ない場合は(none)を指定します。同じ部品のサンプルは、学習用とテスト用に分かれません。</translation>
-    </message>
-    <message>
-        <source>The column that marks each row as train, validation or test, or (none).</source>
-        <translation>各行が学習用、検証用、テスト用のどれかを示す列です。ない場合は(none)を指定します。</translation>
     </message>
     <message>
         <source>The class of good parts, or (none). It is used to count missed defects and false alarms. If it is empty, a name such as OK is proposed.</source>
@@ -5074,14 +5058,6 @@
     <message>
         <source>The classes come from a folder level, a pattern or a list; use only one of dataset.import.levels, dataset.import.class_pattern and dataset.import.list for them</source>
         <translation>クラスはフォルダー階層、パターン、リストのいずれかで決まります。dataset.import.levels、dataset.import.class_pattern、dataset.import.listのうち1つだけで指定してください</translation>
-    </message>
-    <message>
-        <source>Do the file names tell which images show the same part?</source>
-        <translation>同じ部品の画像は、ファイル名で見分けられますか？</translation>
-    </message>
-    <message>
-        <source>Several names have a field such as &quot;%1&quot; in common, like copies or views of one part. Testing on a part that was trained on makes the results look too good.</source>
-        <translation>「%1」などが複数の名前に共通しており、同じ部品のコピーまたは別方向の画像のようです。学習した部品でテストすると、結果が実際より良く見えます。</translation>
     </message>
     <message>
         <source>%1: no column names the images in or below its folder. Write their file names into one column, exactly as the files are called</source>
@@ -8325,6 +8301,70 @@
         <source>This replays fold %1 of the study, with its model, and tests only that fold’s parts. Folds can differ widely, so quote the study’s page, which counts them all.</source>
         <translation>導入評価の%1番目の分割を、同じモデルで再生しています。テストするのは、この分割の部品だけです。分割による差は大きいことがあるため、報告には、すべてを合計した導入評価のページをお使いください。</translation>
     </message>
+    <message>
+        <source>The folders %1 count as sites.</source>
+        <translation>フォルダー%1は拠点として扱います。</translation>
+    </message>
+    <message>
+        <source>Images that share a name such as &quot;%1&quot; count as one part (parts: %2).</source>
+        <translation>「%1」などの名前が共通する画像は、1つの製品として扱います（製品数：%2）。</translation>
+    </message>
+    <message>
+        <source>Images that share a name such as &quot;%1&quot; look alike, and count as one part (parts: %2).</source>
+        <translation>「%1」などの名前が共通する画像は互いに似ているため、1つの製品として扱います（製品数：%2）。</translation>
+    </message>
+    <message>
+        <source>Files that are named like masks are left out: %1, such as %2.</source>
+        <translation>名前がマスクを示すファイル%1件（%2など）は除外します。</translation>
+    </message>
+    <message>
+        <source>Images that differ only in a name such as &quot;%1&quot; count as views of one part.</source>
+        <translation>「%1」などの名前だけが異なる画像は、1つの製品の別の面として扱います。</translation>
+    </message>
+    <message>
+        <source>%1: &quot;%2&quot; names no field of the file names; examples are %3</source>
+        <translation>%1：「%2」はファイル名の項目ではありません。指定例：%3</translation>
+    </message>
+    <message>
+        <source>views need a part column, and there is none</source>
+        <translation>複数の面をまとめるには部品の列が必要です</translation>
+    </message>
+    <message>
+        <source>Do all of these images show good parts?</source>
+        <translation>これらの画像はすべて良品ですか？</translation>
+    </message>
+    <message>
+        <source>There is only one class, with images such as %1. If they show defects, add good parts in a folder named OK.</source>
+        <translation>クラスが1つしかありません（画像の例：%1）。不良品の画像であれば、「OK」フォルダーに良品を追加してください。</translation>
+    </message>
+    <message>
+        <source>%1. Without the given split, five folds would test all %2 of them</source>
+        <translation>%1。指定された分割を使わなければ、5分割で%2件すべてをテストできます</translation>
+    </message>
+    <message>
+        <source>Test all in five folds</source>
+        <translation>5分割ですべてテスト</translation>
+    </message>
+    <message>
+        <source>Images that look nearly the same count as one part.</source>
+        <translation>ほぼ同じに見える画像は、1つの製品として扱います。</translation>
+    </message>
+    <message>
+        <source>it holds remarks</source>
+        <translation>備考の列です</translation>
+    </message>
+    <message>
+        <source>The test set has too few defects to measure the misses. Repeat the study with “Test all in five folds” in step 1%1.</source>
+        <translation>テストデータの不良品が少なすぎて、見逃しを測れません。ステップ1の「5分割ですべてテスト」%1を選んで、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>The field of the file names that identifies the part, such as field2 or folder+field1, or (none). If it is empty, a field is used only if the images that share it look alike. A regular expression with one capture group also works.</source>
+        <translation>製品を表すファイル名の項目です。field2、folder+field1、(none)のように指定します。空欄の場合は、値が同じ画像どうしが似ている項目だけを使います。キャプチャーグループが1つの正規表現も使えます。</translation>
+    </message>
+    <message>
+        <source>The column that marks each row as train, validation or test. With (none), any given split is ignored, also that of folders or files.</source>
+        <translation>各行がtrain、validation、testのどれかを示す列です。(none)にすると、フォルダーやファイルによるものも含め、指定された分割を使いません。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -10584,6 +10624,37 @@ Images of more than 8 bits are always exported this way.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::PartFieldRow</name>
+    <message>
+        <source>No field</source>
+        <translation>該当なし</translation>
+    </message>
+    <message>
+        <source>Part in the file names</source>
+        <translation>ファイル名の製品番号</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>If several images show one part, click the field that names it.</source>
+        <translation>1つの製品に複数の画像がある場合は、製品を表す項目をクリックしてください。</translation>
+    </message>
+    <message>
+        <source>The folder is the part</source>
+        <translation>フォルダーを製品番号にする</translation>
+    </message>
+    <message>
+        <source>Field %1 is the part</source>
+        <translation>項目%1を製品番号にする</translation>
+    </message>
+    <message>
+        <source>Images that agree in this field are never divided between training and test. Hold Shift to combine several fields, such as a lot and a number that restarts in each lot.</source>
+        <translation>この項目が同じ画像は、学習用とテスト用に分けません。ロットごとに番号を振り直している場合などは、Shiftキーを押しながら複数の項目を組み合わせます。</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::PathOpener</name>
     <message>
         <source>%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.</source>
@@ -11621,6 +11692,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Cancel</source>
         <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>At which site will the model be used?</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

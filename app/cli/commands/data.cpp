@@ -6,6 +6,7 @@
 #include "cli/data_notes.h"
 #include "cli/shared_options.h"
 #include "cli/user_data.h"
+#include "datasets/folders/name_fields.h"
 #include "datasets/import/import.h"
 #include "datasets/proposal/import_export.h"
 #include "engine/core/json/json_document.h"
@@ -20,6 +21,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
@@ -91,6 +93,33 @@ std::string levelsText(const datasets::Layout& layout)
         text += wrapWithPrefix("Classes   ", "from the file names, by " + layout.classPattern);
     }
     return text;
+}
+
+/// Shows some file names cut into fields, says which of these identify the part, and how to choose others.
+std::string nameFieldsText(const datasets::NameFields& names)
+{
+    std::string text;
+    std::string meaning = names.meaning.str();
+    if (!names.examples.empty()) {
+        std::vector<TableRow> rows{{padded("Names", kReportLabelWidth - 2)}};  // The table adds a gap of two.
+        for (std::size_t field = 0; field < names.examples.front().size(); ++field) {
+            rows.front().push_back(datasets::partPatternOf({field}));
+        }
+        for (const std::vector<std::string>& example : names.examples) {
+            TableRow& row = rows.emplace_back(1);
+            std::ranges::transform(example, std::back_inserter(row), [](const auto& each) { return elided(each); });
+        }
+        text = tableText(rows, rows.front().size());
+    } else if (meaning.empty()) {
+        return {};
+    }
+    if (meaning.empty()) {
+        meaning = "no field of the names";
+    } else if (!names.part.empty()) {
+        meaning = datasets::partPatternOf(names.part) + ". " + meaning;
+    }
+    return text + wrapWithPrefix("Part      ", meaning) + padded("", kReportLabelWidth) +
+           "Choose with --set dataset.import.part_pattern=field2, field1+field2 or '(none)'\n";
 }
 
 /// Says in which format a table was read.
@@ -211,7 +240,8 @@ std::string userDataText(const UserData& user, const DataArguments& arguments)
         heading += " in " + formatCount(report.classes.size()) + " classes";
     }
     return heading + "\n\n" + notesText(report) + classesText(report) + levelsText(report.layout) +
-           columnsText(report.layout) + sitesText(report) + proposalText(user, arguments);
+           nameFieldsText(report.layout.names) + columnsText(report.layout) + sitesText(report) +
+           proposalText(user, arguments);
 }
 
 std::string userDataJson(const UserData& user)
@@ -287,6 +317,7 @@ void addDataCommand(CLI::App& app, int& exitCode)
                  "  gossiplab-cli data our-images --scenario ours.json\n"
                  "  gossiplab-cli run ours.json\n"
                  "  gossiplab-cli data our-images --set \"dataset.import.levels=[site,class,part]\"\n"
+                 "  gossiplab-cli data our-images --set dataset.import.part_pattern=field2\n"
                  "  gossiplab-cli data images.zip --set dataset.split.test_share=0.3 --csv split.csv\n"
                  "  gossiplab-cli data sensors.csv --set \"dataset.import.leave_out=[TWF,HDF]\"");
     data->callback([arguments, &exitCode] { exitCode = dataCommand(*arguments); });

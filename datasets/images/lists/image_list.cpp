@@ -5,6 +5,7 @@
 #include "datasets/folders/name_rules.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
+#include "datasets/tables/column_summary.h"
 #include "engine/core/list_search.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
@@ -145,6 +146,11 @@ void ListColumns::proposeByNameAndCells()
         const std::string& name = m_columns[i].name;
         const auto isSplit = [](std::string_view value) { return splitFromName(value).has_value(); };
         m_distinct.push_back(values.size());
+        const bool isNamedAsRemarks = matchColumnName(name, ColumnWord::remark) >= WordMatch::last;
+        if (isNamedAsRemarks && m_columns[i].role == Role::unused && !holdsBothVerdicts(values)) {
+            m_columns[i].reason.text = kRemarksReason;
+            continue;
+        }
         propose(Role::file, m_options.fileColumn, fileColumn == i);
         propose(Role::split, m_options.splitColumn, values.size() > 1 && std::ranges::all_of(values, isSplit));
         propose(Role::site, m_options.siteColumn,
@@ -193,6 +199,14 @@ void ListColumns::proposeViews()
 
 void ListColumns::useViewColumns(ViewColumns views)
 {
+    if (m_options.partColumn == kNone) {
+        const LocalizedText unused{GOSSIP_TEXT("views need a part column, and there is none"), {}};
+        m_columns[views.view].reason = unused;
+        if (m_columns[views.part].role == Role::unused) {
+            m_columns[views.part].reason = unused;
+        }
+        return;
+    }
     const LocalizedText reason{GOSSIP_TEXT("it only tells which images are views of one part"), {}};
     m_views = views;
     m_columns[views.view].reason = reason;
@@ -207,8 +221,10 @@ void ListColumns::proposeClass()
 {
     std::vector<std::size_t> candidates = repeatingColumns(1, kMaxListedClasses);
     const auto isNamed = [this](std::size_t i) { return hasClassWord(m_columns[i].name); };
-    // Columns that are named like a class come first, and then those with more than one value.
-    std::ranges::stable_sort(candidates, {}, [&](std::size_t i) { return std::pair(!isNamed(i), m_distinct[i] < 2); });
+    // Columns that are named like a class come first, then those with verdicts, and then those with several values.
+    std::ranges::stable_sort(candidates, {}, [&](std::size_t i) {
+        return std::tuple(!isNamed(i), !holdsBothVerdicts(valuesOfListColumn(m_list.table, i)), m_distinct[i] < 2);
+    });
     if (candidates.empty()) {
         return;
     }
@@ -235,6 +251,7 @@ void ListColumns::ask(Question question, const char* key, const std::vector<std:
     if (question.kind != Question::Kind::classes) {
         question.detail = {GOSSIP_TEXT("%1 has further columns whose values repeat. They are not used so far."),
                            {m_list.name}};
+        question.isSafe = question.kind == Question::Kind::sites;  // Without sites, a study claims nothing about them.
         question.choices.push_back({{GOSSIP_TEXT("No such column"), {}}, {importTextSetting(key, kNone)}});
     }
     for (std::size_t k = 0; k < std::min(candidates.size(), kMaxOfferedColumns); ++k) {

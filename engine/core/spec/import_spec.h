@@ -77,8 +77,9 @@ struct ImportSpec {
     std::vector<double> pixelRange;
     /// The role of each folder level, from the outermost. If empty, the roles are proposed from the names.
     std::vector<FolderRole> levels;
-    /// Regular expressions for file names, whose single capture group yields the class or the part. They may be empty.
+    /// A regular expression for file names, whose single capture group yields the class. It may be empty.
     std::string classPattern;
+    /// The fields of the names that identify the part, such as "field2" or "folder+field1", or such an expression.
     std::string partPattern;
     /// A regular expression that finds the view in the path of an image. Images whose paths differ only in its last
     /// match are views of one part. If it is empty, it is proposed. With kNone, every image is a part of its own.
@@ -91,7 +92,7 @@ struct ImportSpec {
     std::string labelColumn;
     std::string siteColumn;
     std::string partColumn;
-    std::string splitColumn;
+    std::string splitColumn;    ///< With kNone, a split that folders or the names of tables give is ignored too.
     std::string productColumn;  ///< For tables: the column that names the type of each part, such as "M6" or "M8".
     std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
     /// Table columns that the user has confirmed as legitimate features, although they look like a leak or an ID.

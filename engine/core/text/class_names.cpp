@@ -21,7 +21,7 @@ namespace {
 // Each vocabulary is a list of folded words, with a space before and after each.
 constexpr std::string_view kGoodWords =
     " good ok okay normal pass passed healthy intact acceptable accept accepted "
-    "conform conforming flawless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
+    "conform conforming flawless faultless defectless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
 /// These mean "good" only as a whole name, unlike in "fine crack". "i.O." (in Ordnung) is German for OK, and
 /// "n.i.O." is its opposite.
 /// 良 (good) has three roles. As one of kGoodWords, it can be negated: 非良 is a reject. Beside other words it says
@@ -32,11 +32,13 @@ constexpr std::string_view kAbsenceNames = " none なし 無し 無 ";
 constexpr std::string_view kRejectWords =
     " ng nok nogo bad def defect defects defective fail failed failure fault faults faulty error reject rejected "
     "anomaly anomalies anomalous abnormal damage damaged 否 × 不良 不良品 異常 欠陥 不具合 ";
+/// At the end of a name, these deny the defect that it mentions. Elsewhere they may not, as in "defect_no_3".
+constexpr std::string_view kFinalDenials = " none no absent false ";
 /// These are types of defects. A dataset may have no other classes, so they matter only when negated or beside a good
 /// word.
 constexpr std::string_view kFlawWords = " crack cracks cracked scratch scratches dent dents stain flaw flaws broken "
                                         "wear finding 問題 キズ きず 傷 汚れ 割れ 欠け 打痕 ";
-constexpr std::string_view kNegationsBefore = " no not non un nicht without 不 非 無 ";
+constexpr std::string_view kNegationsBefore = " no zero not non un nicht without 不 非 無 ";
 constexpr std::string_view kNegationsAfter = " free なし 無し ナシ 無 でない ではない 以外 ";
 
 bool isInVocabulary(std::string_view vocabulary, std::string_view word)
@@ -281,7 +283,11 @@ ClassMeaning meaningOfClassName(std::string_view name)
         joined += words[i];
         meanings.insert(meaningOfWordAt(words, i));
     }
-    // The rules go from bad to good, so that a good word never outweighs a bad one in the same name.
+    const bool mentionsDefect = meanings.contains(WordMeaning::reject) || meanings.contains(WordMeaning::flaw);
+    if (mentionsDefect && isInVocabulary(kFinalDenials, words.back())) {
+        return ClassMeaning::likelyGood;
+    }
+    // The other rules go from bad to good, so that a good word never outweighs a bad one in the same name.
     const bool abbreviatesReject = joined == "ng" || joined == "nok" || joined == "nio";  // N.G., N.O.K., n.i.O.
     if (meanings.contains(WordMeaning::reject) || abbreviatesReject) {
         return ClassMeaning::defect;

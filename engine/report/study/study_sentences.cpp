@@ -334,6 +334,29 @@ LocalizedText limitAdvice(const Study& study)
         GOSSIP_TEXT("Look at the mistakes in Review, and check that the data show what decides the class."));
 }
 
+/// Advises five folds if a given split has kept enough defects from the test. The study must have a good class.
+LocalizedText fewDefectsAdvice(const Study& study)
+{
+    const StudyData& data = study.data;
+    double defectiveParts = 0.0;
+    for (const SiteCounts& site : data.sites) {
+        for (std::size_t kind = 0; kind < data.classes.size(); ++kind) {
+            if (int(kind) != data.goodClass) {
+                defectiveParts += site.trainingParts[kind] + site.testParts[kind];
+            }
+        }
+    }
+    const bool hasGivenSplit = data.folds == 1 && study.scenario.dataset.split.isInTimeOrder != Answer::yes;
+    if (hasGivenSplit && defectiveParts >= kFewDefects) {
+        return {
+            GOSSIP_TEXT("The test set has too few defects to measure the misses. Repeat the study with “Test all in "
+                        "five folds” in step 1%1."),
+            {keyHint("dataset.import.split_column=(none)")}};
+    }
+    return fixedSentence(
+        GOSSIP_TEXT("So few defects cannot measure the misses. Add more in Review, and repeat the study."));
+}
+
 bool isTodaysInspectionCheaper(const Study& study)
 {
     const std::optional<double> today = todaysYearlyCost(study.prices);
@@ -615,8 +638,7 @@ LocalizedText studyNextStep(const Study& study)
                         "images of defects in Review, and repeat the study."));
     }
     if (study.data.goodClass && study.data.scoredDefects() < kFewDefects) {
-        return fixedSentence(
-            GOSSIP_TEXT("So few defects cannot measure the misses. Add more in Review, and repeat the study."));
+        return fewDefectsAdvice(study);
     }
     if (isTodaysInspectionCheaper(study)) {
         return keepTodaysInspectionAdvice(study);

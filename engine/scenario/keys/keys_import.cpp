@@ -176,8 +176,9 @@ void addRoleKeys(const Rows& rows)
                    "A regular expression whose one capture group finds the class in a file name, such as ^([^_]+)_."));
     rows.text("dataset.import.part_pattern", GOSSIP_MEMBER(dataset.import->partPattern), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Part pattern in file names"),
-               GOSSIP_TEXT(
-                   "A regular expression whose one capture group finds the part in a file name, such as ^([^_]+)_."));
+               GOSSIP_TEXT("The field of the file names that identifies the part, such as field2 or folder+field1, or "
+                           "(none). If it is empty, a field is used only if the images that share it look alike. A "
+                           "regular expression with one capture group also works."));
     rows.text("dataset.import.view_pattern", GOSSIP_MEMBER(dataset.import->viewPattern), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("View pattern in file names"),
                GOSSIP_TEXT("A regular expression whose one capture group finds the view in the path of an image, such "
@@ -201,8 +202,10 @@ void addRoleKeys(const Rows& rows)
             GOSSIP_TEXT(
                 "The column that names the product, or (none). In a study, each product has its own nominal values."));
     rows.text("dataset.import.split_column", GOSSIP_MEMBER(dataset.import->splitColumn), 0, kMaxColumnNameLength)
-        .texts(GOSSIP_TEXT("Split column"),
-               GOSSIP_TEXT("The column that marks each row as train, validation or test, or (none)."));
+        .texts(
+            GOSSIP_TEXT("Split column"),
+            GOSSIP_TEXT("The column that marks each row as train, validation or test. With (none), any given split is "
+                        "ignored, also that of folders or files."));
     // A built-in dataset can have a good class too, so this key does without the hasUserData() of the other rows.
     rows.unconditional()
         .text("dataset.import.good_class", GOSSIP_MEMBER(dataset.import->goodClass), 0, kMaxColumnNameLength)

@@ -59,7 +59,8 @@ void TestCliData::theReportListsWarningsFirst()
     QVERIFY2(ended.out.startsWith("our images: 200 images in 2 classes\n"), qPrintable(ended.out));
     const qsizetype warning = ended.out.indexOf("Brightness alone");
     QVERIFY2(warning > 0 && warning < ended.out.indexOf("\nClass "), qPrintable(ended.out));
-    QVERIFY2(ended.out.contains("  ! Are these folders sites?"), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains("  - Are these folders sites? The folders \"A\", \"B\" count as sites."),
+             qPrintable(ended.out));
     QVERIFY(ended.out.contains(": --set 'dataset.import.levels=[site,class]'\n"));
     QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));
     QVERIFY(ended.out.contains(QStringLiteral("\nLevel 1   site    A, B\nLevel 2   class   ng, ok\n")));

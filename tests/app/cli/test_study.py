@@ -376,15 +376,37 @@ class Images(InFolder):
         for number in range(120):
             is_bad = number < 45
             pixels = draw.normal(80 if is_bad else 140, 12, (16, 16)).astype(np.uint8)
-            for sites in "open/", "named/site_":
+            for sites in "open/lot_", "plain/", "named/site_":
                 path = pathlib.Path(sites + "ABC"[number % 3], "NG" if is_bad else "OK", f"{number}.png")
                 path.parent.mkdir(parents=True, exist_ok=True)
                 Image.fromarray(pixels).save(path)
-        for folder, is_asked in ("open", True), ("named", False):
+        for folder, is_asked in ("open", True), ("plain", False), ("named", False):
             text = run(CLI, "study", folder, "-o", f"{folder}-study", "--set=model.id=softmax", "--set=stop.steps=30")
             top = " ".join(text.split("Next step")[0].split())
             self.assertIn("Brightness alone", top)
             self.assertEqual("Are these folders sites?" in top, is_asked)
+
+    def test_names_are_shown_in_fields_and_one_can_be_the_part(self):
+        for kind in "OK", "NG":
+            write_images(f"parts/{kind}", 24, spotted=kind == "NG")
+            for number, image in enumerate(sorted(pathlib.Path("parts", kind).iterdir())):
+                image.rename(image.with_name(f"{number % 2}_{kind[0]}{number // 2:02}.png"))
+        text = " ".join(run(CLI, "data", "parts").split())
+        self.assertIn("Names folder field1 field2 OK/ 0 O00", text)
+        self.assertIn("Part no field of the names Choose with --set dataset.import.part_pattern=", text)
+        text = " ".join(run(CLI, "data", "parts", "--set=dataset.import.part_pattern=field2").split())
+        self.assertIn('Part field2. Images that share a name such as "N00" count as one part (parts: 24).', text)
+
+    def test_a_small_validation_folder_leads_to_five_folds(self):
+        for split, good, bad in ("train", 60, 15), ("validation", 20, 5):
+            for number in range(good + bad):
+                path = pathlib.Path("parts", split, "good" if number < good else "broken", f"{number}.png")
+                path.parent.mkdir(parents=True, exist_ok=True)
+                Image.fromarray(np.random.default_rng([good, number]).integers(0, 255, (16, 16), np.uint8)).save(path)
+        setting, quick = "dataset.import.split_column=(none)", ["--set=model.id=softmax", "--set=stop.steps=30"]
+        self.assertIn(f"Test all in five folds: --set '{setting}'", run(CLI, "data", "parts"))
+        self.assertIn(f"“Test all in five folds” in step 1 ({setting})", " ".join(run(CLI, "study", "parts", "-o", "given", *quick).split()))
+        self.assertIn("Each of the 100 samples", run(CLI, "study", "parts", "-o", "folds", "--set", setting, *quick))
 
     def test_a_refusal_says_what_was_found(self):
         for split in "train", "valid":

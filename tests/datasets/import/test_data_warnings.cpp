@@ -242,7 +242,7 @@ void TestDataWarnings::aGuessThatJoinsAWholeClassBlocks()
     const auto writeCopies = [this](const QByteArray& part, int count, int seed) {
         for (int i = 0; i < count; ++i) {
             user_files::write(path(),
-                              {{part + "_aug" + QByteArray::number(i) + ".pgm", user_files::image(100 * seed + i)}});
+                              {{part + "_aug" + QByteArray::number(i) + ".pgm", user_files::image(seed, 40 + 5 * i)}});
         }
     };
     for (int part = 0; part < 12; ++part) {
@@ -250,12 +250,15 @@ void TestDataWarnings::aGuessThatJoinsAWholeClassBlocks()
     }
     writeCopies("dent/50", 8, 50);
     const Question joining = inspected().report.questions.at(0);
-    QVERIFY(joining.kind == Question::Kind::part && !joining.isSafe);
+    QVERIFY(joining.kind == Question::Kind::similarImages);
+    QVERIFY(!joining.isSafe);
     QVERIFY(joining.detail.str().find("nearly all samples of \"dent\"") != std::string::npos);
     QVERIFY(inspected(joining.choices.front().settings).report.questions.empty());
 
     writeCopies("dent/51", 8, 51);
-    QVERIFY(inspected().report.questions.at(0).isSafe);
+    const ImportReport report = inspected().report;
+    QVERIFY(report.questions.empty());
+    QCOMPARE(report.layout.names.part, FieldNumbers{1});
 }
 
 void TestDataWarnings::aShortcutIsFoundHoweverTheImagesAreDivided()

@@ -109,6 +109,7 @@ private Q_SLOTS:
     void theFirstChoiceIsInUse();
     void givenRolesAreNotAskedAbout();
     void verdictsAreNotOfferedAsSites();
+    void anOriginalJoinsTheCopiesThatAPatternFinds();
     void otherLayoutsAreRefused_data();
     void otherLayoutsAreRefused();
     void theLayoutIsKnownDespiteARefusal();
@@ -151,29 +152,24 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     row("masks beside", "good crack crack/#_mask.png", {"Leave the masks out"}, "class|crack,good||0|6");
     row("masks as PNG", "good/#.jpg crack/#.jpg crack/#.png", {"Leave the masks out"}, "class|crack,good||0|6");
     row("no masks", "cap glove mask", {"They are ordinary images"}, "class|cap,glove,mask||0|0");
-    const QString copies = "OK/a#.png OK/a#_flip.png NG/b#.png NG/b#_flip.png";
-    row("copies", copies, {"Keep them together"}, "class|NG,OK||12|0");
-    row("no copies", copies, {"They are different parts"}, "class|NG,OK||0|0");
+    row("names alone give no part", "OK/a#.png OK/a#_flip.png NG/b#.png NG/b#_flip.png", {}, "class|NG,OK||0|0");
     const QString views = "OK/x_a#_top.png OK/x_a#_side.png NG/x_b#_top.png NG/x_b#_side.png";
     const QString together = "Judge them together";
-    row("views", views, {together}, "class|NG,OK||12|0|12 viewed");
-    row("no views", views, {"Judge each image", "They are different parts"}, "class|NG,OK||0|0");
+    row("views", views, {together}, "class|NG,OK||0|0|12 viewed");
+    row("no views", views, {"Judge each image"}, "class|NG,OK||0|0");
     row("views that are labeled one by one", "OK/a#_cam1.png OK/a#_cam2.png OK/b#_cam1.png NG/b#_cam2.png", {together},
-        "class|NG,OK||12|0|12 viewed");
+        "class|NG,OK||0|0|12 viewed");
     row("views whose numbers restart", "OK/#-Cam1.png OK/#-Cam2.png NG/#-Cam1.png NG/#-Cam2.png", {together},
-        "class|NG,OK||6|0|12 viewed");
+        "class|NG,OK||0|0|12 viewed");
     row("a folder per camera", "cam1/OK/a#.png cam2/OK/a#.png cam1/NG/b#.png cam2/OK/b#.png", {together},
         "ignore,class|NG,OK||0|0|12 viewed");
     row("a folder per part", "OK/a#/上面.png OK/a#/左側面.png NG/b#/上面.png NG/b#/左側面.png", {together},
         "class,part|NG,OK||12|0|12 viewed");
     row("views with their times",
         "OK/a#_カメラ１_10#1.png OK/a#_カメラ２_10#2.png NG/b#_カメラ１_1.png NG/b#_カメラ２_2.png", {together},
-        "class|NG,OK||12|0|12 viewed");
+        "class|NG,OK||0|0|12 viewed");
     row("views are no classes", "a#_top.png a#_side.png", {together}, "|OK||0|0|6 viewed");
-    row("cameras that see different parts", "OK/a#_cam1.png NG/b#_cam2.png", {"Keep them together"},
-        "class|NG,OK||12|0");
-    row("exposures only share a fold", "OK/tile1#_0.png OK/tile1#_1.png NG/tile2#_0.png NG/tile2#_1.png",
-        {"Keep them together"}, "class|NG,OK||12|0");
+    row("cameras that see different parts", "OK/a#_cam1.png NG/b#_cam2.png", {}, "class|NG,OK||0|0");
     row("good images only", "OK", {}, "class|OK||0|0");
     row("a plain folder", "#.png", {}, "|OK||0|0");
     row("sites with good images only", "A/良品 B/良品", {"They are sites"}, "site,class|良品|A,B|0|0");
@@ -182,13 +178,6 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     row("kinds within the name", "A1#Good1.png B2#Dent1.png", {"Use the file names"}, "|Dent,Good||0|0");
     row("a verdict in varying places", "ab1#(合格)x1.png ab1d2#(不合格)x1.png", {"Use the file names"},
         "|不合格,合格||0|0");
-    row("overlays", "OK/1#.png NG/1#.png NG/2#.png NG/1#_result.png NG/2#_result.png", {"Keep them together"},
-        "class|NG,OK||12|0");
-    const QString goodPairs = "good/train_0#.png good/train_1#.png good/test_0#.png good/test_1#.png ";
-    row("a word of the class name", goodPairs + "bent_lead/bent_lead_0#.png cut_lead/cut_lead_0#.png", {},
-        "class|bent_lead,cut_lead,good||0|0");
-    row("a word of most names", goodPairs + "NG/a_img_0#.png NG/b_img_1#.png NG/c_img_2#.png", {},
-        "class|NG,good||0|0");
     row("counters that restart", "a/a_1#.png a/a_2#.png b/b_1#.png b/b_2#.png", {}, "class|a,b||0|0");
     row("counters in one folder", "a_1#.png a_2#.png b_1#.png b_2#.png", {"Use the file names"}, "|a,b||0|0");
 
@@ -269,6 +258,15 @@ void TestFolderLayouts::verdictsAreNotOfferedAsSites()
     for (const Question::Choice& choice : reading->manifest.questions.at(0).choices) {
         QVERIFY(!choice.label.str().starts_with("Swap"));
     }
+}
+
+void TestFolderLayouts::anOriginalJoinsTheCopiesThatAPatternFinds()
+{
+    const Result<Reading> reading =
+        readingOf("OK/a#.png OK/a#_flip.png NG/b#.png NG/b#_flip.png", {"dataset.import.part_pattern=^(.*)_flip"});
+    QVERIFY(reading);
+    QCOMPARE(summaryOf(*reading), "class|NG,OK||12|0");
+    QCOMPARE(std::ranges::count(reading->manifest.samples, "a0", &datasets::Sample::part), 2);
 }
 
 void TestFolderLayouts::otherLayoutsAreRefused_data()

@@ -161,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(roleOf("speed", code, mixed, 50), Role::number);
         QCOMPARE(roleOf("lot", code, mixed, 1000), Role::part);
         QCOMPARE(roleOf(
-                     "remark", word, [](int i) { return QByteArray(i % 3 == 0 ? "OK" : "NG"); }, 1000),
+                     "finding", word, [](int i) { return QByteArray(i % 3 == 0 ? "OK" : "NG"); }, 1000),
                  Role::category);
     }
 

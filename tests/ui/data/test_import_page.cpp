@@ -34,6 +34,17 @@ user_files::Files siteImages()
            images("Osaka/scratch", 11, 4) + images("Osaka/dent", 13, 5);
 }
 
+/// Returns unrelated images with names such as OK/lot3_4_1_raw.pgm, from six lots of five parts.
+user_files::Files imagesOfLots()
+{
+    user_files::Files files;
+    for (int i = 0; i < 60; ++i) {
+        const QString name = QString("%1/lot%2_%3_%4_raw.pgm").arg(i % 2 == 0 ? "OK" : "NG").arg(i / 10).arg(i / 2 % 5);
+        files.append({name.arg(i % 2).toUtf8(), user_files::image(i)});
+    }
+    return files;
+}
+
 /// Returns 60 rows below a header. No column gives away the result.
 QByteArray measurements(char separator)
 {
@@ -106,6 +117,60 @@ private Q_SLOTS:
         QVERIFY(!user::control<QPushButton>(window(), "Start the study").isEnabled());
         answerQuestions();
         QVERIFY(user::control<QPushButton>(window(), "Start the study").isEnabled());
+    }
+
+    void thePartIsChosenAmongTheFieldsOfTheNames()
+    {
+        drop(imagesOfLots());
+        auto& none = user::control<QPushButton>(window(), "No field");
+        auto& lot = user::control<QPushButton>(window(), "Field 1 is the part");
+        auto& number = user::control<QPushButton>(window(), "Field 2 is the part");
+        QVERIFY(none.isChecked());
+        QCOMPARE(lot.text(), "lot0\nlot0\nlot5");
+
+        QTest::mouseClick(&lot, Qt::LeftButton);
+        settle();
+        QVERIFY(!none.isChecked());
+        QVERIFY(user::visibleText(window()).contains("(parts: 6)"));
+        QCOMPARE(lot.nextInFocusChain(), &number);
+        QTest::keyPress(&number, Qt::Key_Space, Qt::ShiftModifier);
+        QTest::keyRelease(&number, Qt::Key_Space);
+        settle();
+        QVERIFY(user::visibleText(window()).contains("(parts: 30)"));
+        QTest::keyClick(&number, Qt::Key_Space);
+        settle();
+        QVERIFY(!lot.isChecked());
+        QCOMPARE(session().scenario().dataset.import->partPattern, "field2");
+
+        user::click(window(), "Undo");
+        settle();
+        QVERIFY(lot.isChecked());
+        user::click(window(), "No field");
+        settle();
+        QCOMPARE(report().samples.front().part, "");
+    }
+
+    void aFieldThatLeavesNothingToTestCanBeTakenBack()
+    {
+        drop(imagesOfLots());
+        user::click(window(), "Field 4 is the part");
+        settle();
+        QVERIFY(!session().failure().isEmpty());
+        user::click(window(), "No field");
+        settle();
+        QVERIFY(session().canStart());
+    }
+
+    void oneClickTestsAllInFiveFolds()
+    {
+        drop(images("train/OK", 30, 1) + images("train/NG", 15, 2) + images("val/OK", 10, 3) + images("val/NG", 5, 4));
+        QVERIFY(user::findIn<QPushButton>(window(), "No field") == nullptr);  // These names have only one field.
+        user::click(window(), "Test all in five folds");
+        settle();
+        QVERIFY(user::visibleText(window()).contains("5 folds"));
+        user::choose(window(), "Role of folder level 1", "training or test");
+        settle();
+        QVERIFY(session().found()->data->hasGivenTest);
     }
 
     void theGoodClassIsChosenInTheTable()
@@ -297,7 +362,8 @@ private Q_SLOTS:
     {
         user_files::write(m_folder->filePath("images"), siteImages());
         user_files::write(m_folder->path(), {{"parts.csv", measurements(',')}});
-        for (const char* source : {"images", "parts.csv"}) {
+        user_files::write(m_folder->filePath("lots"), imagesOfLots());
+        for (const char* source : {"images", "lots", "parts.csv"}) {
             m_rig.open();
             drop({}, source);
             chooseMenuItem(window(), {"View", "Language", "日本語"});

@@ -163,6 +163,9 @@ void FolderRoles::chooseRole(std::size_t level)
         std::ranges::replace(import.levels, chosen, before);
     }
     import.levels[level] = chosen;
+    if (chosen == FolderRole::split) {
+        import.splitColumn.clear();  // It may decline any given split.
+    }
     const bool changesClasses = (before == FolderRole::label) != (chosen == FolderRole::label);
     if (changesClasses) {
         import.classPattern.clear();

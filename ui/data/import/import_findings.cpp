@@ -148,6 +148,13 @@ QWidget* ImportFindings::makeWarning(const datasets::DataWarning& warning)
     } else {
         row->addWidget(makePlainLabel(text, "warning"), 1);
     }
+    if (warning.remedy) {
+        auto* remedy = new QPushButton(answerText(*warning.remedy));
+        setRole(remedy, "link");
+        remedy->setAccessibleDescription(text);
+        connect(remedy, &QPushButton::clicked, this, [this, choice = *warning.remedy] { answer(choice); });
+        row->addWidget(remedy, 0, Qt::AlignTop);
+    }
     if (!warning.samples.empty()) {
         auto* which = new QPushButton(tr("Which ones?"));
         setRole(which, "link");

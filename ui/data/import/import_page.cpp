@@ -12,6 +12,7 @@
 #include "ui/data/import/import_footer.h"
 #include "ui/data/import/import_session.h"
 #include "ui/data/import/layout_diagram.h"
+#include "ui/data/import/part_field_row.h"
 #include "ui/data/import/table_preview.h"
 
 #include <QBoxLayout>
@@ -38,8 +39,9 @@ ImportPage::ImportPage(ImportSession& session, QWidget* parent)
     auto* content = new QVBoxLayout(body);
     content->setContentsMargins(48, 0, 48, 0);
     content->setSpacing(10);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_headline, m_failure, new EarlierWork(session, body),
-                                                         m_folderRoles, m_preview, m_findings}) {
+    for (QWidget* part :
+         std::initializer_list<QWidget*>{m_headline, m_failure, new EarlierWork(session, body), m_folderRoles,
+                                         m_preview, new PartFieldRow(session, body), m_findings}) {
         content->addWidget(part);
     }
     content->addWidget(m_classes, 1000);

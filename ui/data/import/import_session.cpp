@@ -316,7 +316,8 @@ void ImportSession::finish(Result<datasets::ImportResult> outcome, const dataset
     m_isInspecting = false;
     m_failure = outcome ? QString() : engineText(outcome.error());
     // If a setting has made the file unreadable, the earlier preview stays, so that the setting can be corrected.
-    if (outcome || !sourceLayout.levels.empty() || !sourceLayout.preview.empty()) {
+    const bool showsImages = !sourceLayout.levels.empty() || !sourceLayout.names.examples.empty();
+    if (outcome || showsImages || !sourceLayout.preview.empty()) {
         m_layout = sourceLayout;
     }
     if (outcome) {

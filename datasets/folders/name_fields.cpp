@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/folders/name_fields.h"
+
+#include "datasets/io/file_names.h"
+#include "engine/core/spec/import_spec.h"
+#include "engine/core/text/format.h"
+
+#include <algorithm>
+#include <set>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxNameFields = 12;  ///< The last one holds the rest of a longer name.
+constexpr std::string_view kFieldSeparators = " !\"#$%&'()*+,-.:;<=>?@[\\]^_`{|}~";
+
+/// Returns the length of the field with which \p text begins.
+std::size_t lengthOfFirstField(std::string_view text, std::string_view className)
+{
+    const std::size_t searchFrom = text.starts_with(className) ? className.size() : 0;
+    return std::min(text.find_first_of(kFieldSeparators, searchFrom), text.size());
+}
+
+std::string wordForField(std::size_t field)
+{
+    return field == 0 ? "folder" : "field" + std::to_string(field);
+}
+
+std::optional<std::size_t> fieldOfWord(std::string_view word)
+{
+    for (std::size_t field = 0; field <= kMaxNameFields; ++field) {
+        if (word == wordForField(field)) {
+            return field;
+        }
+    }
+    return std::nullopt;
+}
+
+std::string partNamedBy(const Sample& sample, const FieldNumbers& fields)
+{
+    const std::vector<std::string_view> values = fieldsOfName(sample);
+    std::string part;
+    for (const std::size_t field : fields) {
+        if (field >= values.size()) {
+            return {};
+        }
+        if (!part.empty() && !part.ends_with('/')) {
+            part += '_';
+        }
+        part += values[field];
+    }
+    return part;
+}
+
+}  // namespace
+
+std::vector<std::string_view> fieldsOfName(const Sample& sample)
+{
+    std::vector<std::string_view> fields{folderPartOf(sample.name)};
+    std::string_view rest = stemOf(sample.name);
+    while (rest.find_first_not_of(kFieldSeparators) != std::string_view::npos) {
+        rest.remove_prefix(rest.find_first_not_of(kFieldSeparators));
+        const bool isLast = fields.size() == kMaxNameFields;
+        const std::size_t length = isLast ? rest.size() : lengthOfFirstField(rest, sample.foundClass);
+        fields.push_back(rest.substr(0, length));
+        rest.remove_prefix(length);
+    }
+    return fields;
+}
+
+std::string partPatternOf(const FieldNumbers& fields)
+{
+    if (fields.empty()) {
+        return kNone;
+    }
+    std::string pattern;
+    for (const std::size_t field : fields) {
+        pattern += '+' + wordForField(field);
+    }
+    return pattern.substr(1);
+}
+
+std::optional<FieldNumbers> fieldsOfPartPattern(std::string_view pattern)
+{
+    std::set<std::size_t> fields;
+    for (std::size_t begin = 0; begin <= pattern.size();) {
+        const std::size_t end = std::min(pattern.find('+', begin), pattern.size());
+        const std::optional<std::size_t> field = fieldOfWord(pattern.substr(begin, end - begin));
+        if (!field) {
+            return std::nullopt;
+        }
+        fields.insert(*field);
+        begin = end + 1;
+    }
+    return FieldNumbers(fields.begin(), fields.end());
+}
+
+std::vector<std::vector<std::string>> exampleNameFields(std::span<const Sample> samples)
+{
+    constexpr std::size_t kMinColumns = 3;  // These are the folder and two fields.
+    std::vector<const Sample*> usable;
+    std::size_t longest = 0;
+    std::size_t columns = 0;
+    for (const Sample& sample : samples) {
+        if (!sample.isUsable()) {
+            continue;
+        }
+        if (const std::size_t count = fieldsOfName(sample).size(); count >= columns) {
+            columns = count;
+            longest = usable.size();
+        }
+        usable.push_back(&sample);
+    }
+    if (columns < kMinColumns) {
+        return {};
+    }
+    const std::size_t middle = usable.size() / 2;
+    std::vector<std::vector<std::string>> examples;
+    for (const std::size_t i : std::set{middle, std::min(middle + 1, usable.size() - 1), longest}) {
+        const std::vector<std::string_view> fields = fieldsOfName(*usable[i]);
+        examples.emplace_back(fields.begin(), fields.end()).resize(columns);
+    }
+    return examples;
+}
+
+void assignPartsByFields(std::span<Sample> samples, const FieldNumbers& fields)
+{
+    for (Sample& sample : samples) {
+        sample.part = partNamedBy(sample, fields);
+    }
+}
+
+LocalizedText describeNamedParts(std::span<const Sample> samples, bool isProposed)
+{
+    std::set<std::string_view> parts;
+    for (const Sample& sample : samples) {
+        if (sample.isUsable() && !sample.part.empty()) {
+            parts.insert(sample.part);
+        }
+    }
+    if (parts.empty()) {
+        return {};
+    }
+    const char* text = GOSSIP_TEXT("Images that share a name such as \"%1\" count as one part (parts: %2).");
+    if (isProposed) {
+        text = GOSSIP_TEXT("Images that share a name such as \"%1\" look alike, and count as one part (parts: %2).");
+    }
+    return {text, {std::string(*parts.begin()), formatCount(parts.size())}};
+}
+
+}  // namespace gossip::datasets
