@@ -19,7 +19,7 @@ gossip_add_module(gossip_datasets_import import HOT
     MODULES gossip_datasets_images gossip_study)
 gossip_add_module(gossip_datasets_catalog catalog inference
     MODULES gossip_datasets_builtin gossip_datasets_import
-    LIBRARIES PNG::PNG)
+    LIBRARIES PNG::PNG gossip::xxhash)
 gossip_add_module(gossip_datasets_review proposal review
     MODULES gossip_datasets_catalog)
 gossip_add_layer(gossip_datasets)

@@ -219,6 +219,7 @@ gossip_add_script_test(test_cli_notebook app/cli/test_notebook.py LABELS cli)
 gossip_add_script_test(test_prediction_warnings app/cli/test_prediction_warnings.py LABELS cli)
 gossip_add_script_test(test_exported_graph app/cli/test_exported_graph.py Graph LABELS cli)
 gossip_add_script_test(test_exported_cpp_example app/cli/test_exported_graph.py CppExample LABELS cli slow)
+gossip_add_script_test(test_cli_watch app/cli/test_watch.py LABELS cli)
 gossip_add_script_test(test_terminal_consent app/cli/test_terminal_consent.py LABELS cli)
 gossip_add_script_test(test_demo_races bench/test_demo_races.py LABELS cli slow)
 

@@ -186,7 +186,8 @@ public:
         // An image that belongs to no part has no other views to wait for.
         const bool isComplete = part.remaining == 0 || view.part.empty();
         if (isComplete && !part.predicted.empty()) {
-            ready.push_back(worstOf(part.predicted));
+            const auto nameOf = [this](std::size_t file) { return m_predictor.fileName(file); };
+            ready.push_back(worstOfViews(m_predictor.model(), part.predicted, m_views, nameOf));
             part.predicted = std::vector<SamplePrediction>();  // Unlike clear(), this frees the memory.
         }
     }
@@ -196,24 +197,6 @@ private:
         std::size_t remaining = 0;  ///< The number of views that have not been added yet.
         std::vector<SamplePrediction> predicted;
     };
-
-    [[nodiscard]] SamplePrediction worstOf(const std::vector<SamplePrediction>& predicted) const
-    {
-        SamplePrediction worst = std::ranges::max(predicted, {}, &SamplePrediction::defectScore);
-        std::set<std::string_view> names;
-        for (const SamplePrediction& each : predicted) {
-            names.insert(m_views[each.file].name);
-            if (worst.warning.text.empty() && !each.warning.text.empty()) {
-                worst.warning = {GOSSIP_TEXT("%1: %2"), {m_predictor.fileName(each.file), each.warning}};
-            }
-        }
-        const int expected = m_predictor.model().description().views.count;
-        if (worst.warning.text.empty() && std::ssize(names) < expected) {
-            worst.warning = {GOSSIP_TEXT("A view is missing: the verdict rests on only %1 of the part's %2 views"),
-                             {std::to_string(names.size()), std::to_string(expected)}};
-        }
-        return worst;
-    }
 
     const Predictor& m_predictor;
     std::vector<View> m_views;  ///< One entry per file.
@@ -301,6 +284,37 @@ std::string verdictText(const SamplePrediction& prediction)
         text += '?';
     }
     return text;
+}
+
+std::vector<View> viewsOf(const ModelFile& model, ImagePaths paths)
+{
+    const ViewRule& rule = model.description().views;
+    // findViews() refuses an empty pattern, so a model without views also takes the early return below.
+    const std::string pattern = rule.count > 1 ? rule.pattern : "";
+    const auto found = findViews(paths, pattern, model.classNames());
+    if (!found) {  // If a list gave the views in training, there is no pattern to find them with.
+        return std::vector<View>(paths.size());
+    }
+    return *found;
+}
+
+SamplePrediction worstOfViews(const ModelFile& model, const std::vector<SamplePrediction>& predicted,
+                              const std::vector<View>& views, const std::function<std::string(std::size_t)>& nameOf)
+{
+    SamplePrediction worst = std::ranges::max(predicted, {}, &SamplePrediction::defectScore);
+    std::set<std::string_view> names;
+    for (const SamplePrediction& each : predicted) {
+        names.insert(views[each.file].name);
+        if (worst.warning.text.empty() && !each.warning.text.empty()) {
+            worst.warning = {GOSSIP_TEXT("%1: %2"), {nameOf(each.file), each.warning}};
+        }
+    }
+    const int expected = model.description().views.count;
+    if (worst.warning.text.empty() && std::ssize(names) < expected) {
+        worst.warning = {GOSSIP_TEXT("A view is missing: the verdict rests on only %1 of the part's %2 views"),
+                         {std::to_string(names.size()), std::to_string(expected)}};
+    }
+    return worst;
 }
 
 /// A folder, an archive or a single file.
@@ -475,16 +489,9 @@ void Predictor::runPerFile(const Visitor& visitor) const
 
 std::vector<View> Predictor::views() const
 {
-    const ViewRule& rule = m_model->description().views;
     std::vector<std::string_view> paths(m_files.size());
     std::ranges::transform(m_files, paths.begin(), [](const File& file) { return std::string_view(file.name); });
-    // findViews() refuses an empty pattern, so a model without views also takes the early return below.
-    const std::string pattern = rule.count > 1 ? rule.pattern : "";
-    const auto found = findViews(paths, pattern, m_model->classNames());
-    if (!found) {  // If a list gave the views in training, there is no pattern to find them with.
-        return std::vector<View>(paths.size());
-    }
-    return *found;
+    return viewsOf(*m_model, paths);
 }
 
 void Predictor::run(const Visitor& visitor) const
@@ -501,6 +508,20 @@ void Predictor::run(const Visitor& visitor) const
         }
         return visitor(ready, done);
     });
+}
+
+SamplePrediction Predictor::predictImage(const Bytes& content) const
+{
+    const Result<PreparedRows> prepared = preprocess(content, {});
+    SamplePrediction prediction = std::move(predict(0, prepared).front());
+    if (prediction.rejection.text.empty() && prediction.heatMap.empty()) {
+        const Bytes& planes = prepared->samples.pixels;
+        const int copies = m_model->shape().channels == 1 ? 3 : 1;
+        for (int copy = 0; copy < copies; ++copy) {
+            prediction.heatMap.insert(prediction.heatMap.end(), planes.begin(), planes.end());
+        }
+    }
+    return prediction;
 }
 
 Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const

@@ -46,6 +46,14 @@ void decideVerdict(SamplePrediction& prediction, int goodClass, std::optional<do
 /// Returns "OK" or "NG", or an empty string if there is no verdict. A warning adds a question mark.
 std::string verdictText(const SamplePrediction& prediction);
 
+/// Returns one entry for each of \p paths. An entry is empty if its file is not a view of a part.
+std::vector<View> viewsOf(const ModelFile& model, ImagePaths paths);
+
+/// Returns the prediction for a part: that of its worst view, with the warning of any view or of a missing one.
+/// \param predicted  At least one, and none that is rejected. SamplePrediction::file indexes \p views and \p nameOf.
+SamplePrediction worstOfViews(const ModelFile& model, const std::vector<SamplePrediction>& predicted,
+                              const std::vector<View>& views, const std::function<std::string(std::size_t)>& nameOf);
+
 /// Runs a model on a list of files and applies an inspection rule to its predictions.
 /// Threading: add all files from one thread first; after that, any thread may use the object.
 class Predictor {
@@ -79,6 +87,9 @@ public:
     /// Like runPerFile(), but a part with several views gets one prediction: that of its worst view, with the warning
     /// of any view or of a missing one. It is held back until its last view is done.
     void run(const Visitor& visitor) const;
+    /// Predicts an image file that the caller has read, and that need not be added. The model must take images.
+    /// If it gives no heat map, SamplePrediction::heatMap holds its input without an outline.
+    [[nodiscard]] SamplePrediction predictImage(const std::vector<std::uint8_t>& content) const;
     /// Returns the model's input for a file: one image, or all rows of a table.
     [[nodiscard]] Result<LabeledSamples> samplesOf(std::size_t file) const;
 

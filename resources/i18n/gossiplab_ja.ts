@@ -8365,6 +8365,54 @@
         <source>The column that marks each row as train, validation or test. With (none), any given split is ignored, also that of folders or files.</source>
         <translation>各行がtrain、validation、testのどれかを示す列です。(none)にすると、フォルダーやファイルによるものも含め、指定された分割を使いません。</translation>
     </message>
+    <message>
+        <source>%1 cannot be read (%2). Its images are judged as soon as it can.</source>
+        <translation>%1を読み込めません（%2）。読み込めるようになり次第、画像を判定します。</translation>
+    </message>
+    <message>
+        <source>%1 is in the watched folder, where the heat maps would be judged too. Choose another folder.</source>
+        <translation>%1は監視するフォルダーの中にあるため、ヒートマップも判定されてしまいます。別のフォルダーを選んでください。</translation>
+    </message>
+    <message>
+        <source>Only images can be watched, and this model takes the rows of a table.</source>
+        <translation>監視できるのは画像だけです。このモデルは表データ用です。</translation>
+    </message>
+    <message>
+        <source>%1 is a file. Choose the folder in which the camera saves its images.</source>
+        <translation>%1はファイルです。カメラが画像を保存するフォルダーを選んでください。</translation>
+    </message>
+    <message>
+        <source>The log is a CSV file, so its name must end in .csv: %1</source>
+        <translation>ログはCSVファイルです。拡張子を.csvにしてください：%1</translation>
+    </message>
+    <message>
+        <source>%1 is empty. If it is on a network drive, check that the drive is connected.</source>
+        <translation>%1は空です。ネットワークドライブの場合は、接続を確認してください。</translation>
+    </message>
+    <message>
+        <source>%1 is incomplete or unreadable. Waiting up to %2 seconds for it to change.</source>
+        <translation>%1は書き込み途中か、読み込めないファイルです。更新されるまで最大%2秒待ちます。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached. It records which images have been judged, so new ones wait until it is back.</source>
+        <translation>%1にアクセスできません。判定済み画像の記録のため、復旧するまで新しい画像の判定を保留します。</translation>
+    </message>
+    <message>
+        <source>%1 exists, but %2 with the record of its images does not. Choose another name for the log, or put that folder back.</source>
+        <translation>%1はありますが、判定済み画像の記録である%2がありません。ログに別の名前を付けるか、このフォルダーを元に戻してください。</translation>
+    </message>
+    <message>
+        <source>%1 no longer begins with the column “number”. Put that column first again, or rename the file; no row is lost.</source>
+        <translation>%1の先頭の列が「number」ではありません。この列を先頭に戻すか、ファイル名を変更してください。記録は失われません。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written (%2). If it is open in Excel, close it. Its new rows are kept, and are added then.</source>
+        <translation>%1に書き込めません（%2）。Excelで開いている場合は閉じてください。新しい行は保持しており、閉じた後に追加します。</translation>
+    </message>
+    <message>
+        <source>Try the model beside today’s inspection for a month, with “Watch a folder” in Review.</source>
+        <translation>「見直し」の「フォルダーを監視」で、現在の検査と並行して1か月試してください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -11433,6 +11481,26 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Adds the selected images to the next study, with the label of their folder or else the model’s answer. Ctrl+A selects all.</source>
         <translation>選択した画像を次の導入評価に加えます。ラベルはフォルダーに従い、なければモデルの判定を採用します。Ctrl+Aですべて選択できます。</translation>
     </message>
+    <message>
+        <source>Start a log, or choose one to continue</source>
+        <translation>ログの新規作成、または追記するログの選択</translation>
+    </message>
+    <message>
+        <source>Watch a folder…</source>
+        <translation>フォルダーを監視…</translation>
+    </message>
+    <message>
+        <source>Judges each image as a camera’s software saves it, and adds a row to a CSV file.</source>
+        <translation>カメラのソフトウェアが保存した画像を順次判定し、CSVファイルに1行ずつ追加します。</translation>
+    </message>
+    <message>
+        <source>Watch a folder</source>
+        <translation>フォルダーを監視</translation>
+    </message>
+    <message>
+        <source>This folder holds several sites, and each has its own threshold. Choose the folder of one.</source>
+        <translation>このフォルダーには複数の拠点があり、判定しきい値は拠点ごとに異なります。1つの拠点のフォルダーを選んでください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RuleSession</name>
@@ -12457,6 +12525,57 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>&amp;Full screen</source>
         <translation>全画面表示(&amp;F)</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::WatchScreen</name>
+    <message>
+        <source>Verdict</source>
+        <translation>判定</translation>
+    </message>
+    <message>
+        <source>Stop watching</source>
+        <translation>監視を停止</translation>
+    </message>
+    <message>
+        <source>Watching %1 with the model of %2. The log is %3.</source>
+        <translation>%1を監視中です。モデル：%2、ログ：%3</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>待機中</translation>
+    </message>
+    <message>
+        <source>No. %L1</source>
+        <translation>No. %L1</translation>
+    </message>
+    <message>
+        <source>Unreadable</source>
+        <translation>読込不可</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
+    </message>
+    <message>
+        <source>score %1, threshold %2</source>
+        <translation>スコア%1、判定しきい値%2</translation>
+    </message>
+    <message>
+        <source>Classified</source>
+        <translation>判定済み</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No image has been judged yet.</source>
+        <translation>判定した画像はまだありません。</translation>
+    </message>
+    <message>
+        <source>This is taking unusually long. If the folder or the log is on a network drive, check the connection.</source>
+        <translation>処理に時間がかかっています。フォルダーやログがネットワークドライブにある場合は、接続を確認してください。</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "ui/data/import/import_footer.h"
 #include "ui/data/import/import_page.h"
 #include "ui/data/review/review_screen.h"
+#include "ui/data/review/watch_screen.h"
 #include "ui/data/study/consent_screen.h"
 #include "ui/data/study/model_screen.h"
 #include "ui/data/study/study_screen.h"
@@ -85,6 +86,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
       m_check(new ImportPage(session.importSession(), m_screens)),
       m_study(new StudyScreen(session, m_screens)),
       m_review(new ReviewScreen(session, m_screens)),
+      m_watch(new WatchScreen(session.watch(), m_screens)),
       m_model(new ModelScreen(session.study(), session.modelChoice(), m_screens))
 {
     setRole(this, "sheet");
@@ -94,6 +96,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     m_screens->addWidget(m_review);
     m_screens->addWidget(m_model);
     m_screens->addWidget(new ConsentScreen(session, *m_check));
+    m_screens->addWidget(m_watch);  // It has no step of its own.
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
@@ -109,6 +112,8 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     connect(m_review, &ReviewScreen::failed, this, &DataPage::failed);
     connect(m_model, &ModelScreen::exported, this, &DataPage::exported);
     connect(m_model, &ModelScreen::failed, this, &DataPage::failed);
+    connect(&session.watch(), &WatchSession::failed, this, &DataPage::failed);
+    connect(&session.watch(), &WatchSession::activeChanged, this, &DataPage::refresh);
     connect(m_steps, &QButtonGroup::idClicked, this, [this](int step) { m_session.setStep(DataSession::Step(step)); });
     connect(&session, &DataSession::stepChanged, this, &DataPage::refresh);
     connect(&session.importSession(), &ImportSession::changed, this, &DataPage::refresh);
@@ -183,7 +188,11 @@ void DataPage::refresh()
     const bool hasSource = !sourcePath().isEmpty();
     refreshStepButtons();
     m_check->footer().setLeadsToConsent(m_session.isAsked());
-    m_screens->setCurrentIndex(int(m_session.step()));
+    if (m_session.step() == DataSession::Step::review && m_session.watch().isActive()) {
+        m_screens->setCurrentWidget(m_watch);
+    } else {
+        m_screens->setCurrentIndex(int(m_session.step()));
+    }
     m_check->setEnabled(!isStudying);
     m_otherData->setVisible(hasSource);
     m_otherData->setEnabled(!isStudying);

@@ -19,6 +19,7 @@ class ImportPage;
 class ModelScreen;
 class ReviewScreen;
 class StudyScreen;
+class WatchScreen;
 
 /// The page "Your data". Below a row of steps, it shows the check of the data, the result of their study, its
 /// review, or the export.
@@ -53,6 +54,7 @@ private:
     ImportPage* m_check;
     StudyScreen* m_study;
     ReviewScreen* m_review;
+    WatchScreen* m_watch;
     ModelScreen* m_model;
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/data/import/import_session.h"
+#include "ui/data/review/watch_session.h"
 #include "ui/data/study/model_choice.h"
 #include "ui/data/study/study_session.h"
 
@@ -27,6 +28,7 @@ public:
     [[nodiscard]] StudySession& study() { return m_study; }
     [[nodiscard]] const StudySession& study() const { return m_study; }
     [[nodiscard]] ModelChoice& modelChoice() { return m_model; }
+    [[nodiscard]] WatchSession& watch() { return m_watch; }
     [[nodiscard]] Step step() const;
     [[nodiscard]] bool showsStudy() const { return step() != Step::check && step() != Step::consent; }
     /// These two bound the steps that have something to show. A reopened study has no data to check.
@@ -73,6 +75,7 @@ private:
     ImportSession m_import;
     StudySession m_study;
     ModelChoice m_model{m_study};
+    WatchSession m_watch{m_study};
     Step m_step = Step::check;
     /// The study that the leader proposes. An empty error means that there is none.
     Result<StudyOffer> m_offer = Error();

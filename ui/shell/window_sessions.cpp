@@ -66,6 +66,7 @@ void WindowSessions::stopAll()
 {
     lab.control().leave();
     yourData.study().cancel();
+    yourData.watch().stop();
     compare.stop();
 }
 

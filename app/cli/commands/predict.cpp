@@ -7,6 +7,7 @@
 #include "cli/json.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
+#include "datasets/inference/folder_watcher.h"
 #include "datasets/inference/predictor.h"
 #include "engine/core/text/format.h"
 #include "engine/run/folder/cluster_result_text.h"
@@ -19,6 +20,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -38,7 +40,9 @@ struct PredictArguments {
     std::optional<double> threshold;
     std::string site;
     std::string heatMaps;  ///< The folder for them; empty if none are wanted.
+    std::string log;       ///< The CSV file of --watch.
     PredictionFormat format = PredictionFormat::text;
+    bool watch = false;
     bool quiet = false;
 };
 
@@ -82,8 +86,50 @@ std::string sampleLocation(const Predictor& predictor, const SamplePrediction& s
     return file + ", row " + std::to_string(sample.row);
 }
 
-/// Formats lines such as "NG  scratch  score 3.6  parts/0012.png". An unreliable verdict gets a question mark and its
-/// reason. Unreadable files and rows are reported on stderr only.
+int classColumnWidth(const ModelFile& model)
+{
+    constexpr int kMinWidth = 16;
+    int width = kMinWidth;
+    for (const std::string& name : model.classNames()) {
+        width = std::max(width, std::min(displayWidth(name), kMaxNameWidth));
+    }
+    return width;
+}
+
+/// As in the window, a verdict comes with the defect score, and a class alone with its probability.
+std::string predictionScoreText(const SamplePrediction& sample)
+{
+    constexpr int kProbabilityWidth = 7;
+    constexpr int kScoreWidth = 5;
+    if (sample.verdict == Verdict::none) {
+        const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
+        return padded(formatPercent(double(probability)), kProbabilityWidth, /*alignRight=*/true);
+    }
+    return "score " + padded(formatScore(sample.defectScore), kScoreWidth, /*alignRight=*/true);
+}
+
+/// Returns a line such as "NG  scratch  score 3.6  parts/0012.png". An unreliable verdict gets a question mark and its
+/// reason.
+std::string predictionLine(const ModelFile& model, const SamplePrediction& sample, const std::string& location)
+{
+    constexpr int kVerdictWidth = 4;
+    std::string text;
+    if (sample.verdict != Verdict::none) {
+        text = padded(verdictText(sample), kVerdictWidth);
+    }
+    const std::string& className = model.classNames()[std::size_t(sample.answer.label)];
+    text += padded(elided(className), classColumnWidth(model)) + "  " + predictionScoreText(sample);
+    if (sample.threshold) {
+        text += ", threshold " + formatScore(*sample.threshold);
+    }
+    text += "  " + location;
+    if (!sample.warning.text.empty()) {
+        text += "  warning: " + sample.warning.str();
+    }
+    return text + "\n";
+}
+
+/// Formats predictionLine()s. Unreadable files and rows are reported on stderr only.
 class TextPredictionFormatter : public PredictionFormatter {
 public:
     using PredictionFormatter::PredictionFormatter;
@@ -92,51 +138,10 @@ public:
         std::string text;
         for (const SamplePrediction& sample : answers) {
             if (sample.rejection.text.empty()) {
-                text += line(sample);
+                text += predictionLine(predictor().model(), sample, sampleLocation(predictor(), sample));
             }
         }
         return text;
-    }
-
-private:
-    [[nodiscard]] int classColumnWidth() const
-    {
-        constexpr int kMinWidth = 16;
-        int width = kMinWidth;
-        for (const std::string& name : predictor().model().classNames()) {
-            width = std::max(width, std::min(displayWidth(name), kMaxNameWidth));
-        }
-        return width;
-    }
-
-    /// As in the window, a verdict comes with the defect score, and a class alone with its probability.
-    static std::string scoreText(const SamplePrediction& sample)
-    {
-        constexpr int kProbabilityWidth = 7;
-        constexpr int kScoreWidth = 5;
-        if (sample.verdict == Verdict::none) {
-            const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
-            return padded(formatPercent(double(probability)), kProbabilityWidth, /*alignRight=*/true);
-        }
-        return "score " + padded(formatScore(sample.defectScore), kScoreWidth, /*alignRight=*/true);
-    }
-
-    [[nodiscard]] std::string line(const SamplePrediction& sample) const
-    {
-        constexpr int kVerdictWidth = 4;
-        std::string text;
-        if (sample.verdict != Verdict::none) {
-            text = padded(verdictText(sample), kVerdictWidth);
-        }
-        text += padded(elided(classNameOf(sample.answer)), classColumnWidth()) + "  " + scoreText(sample);
-        if (sample.threshold) {
-            text += ", threshold " + formatScore(*sample.threshold);
-        }
-        text += "  " + sampleLocation(predictor(), sample);
-        if (!sample.warning.text.empty()) {
-            text += "  warning: " + sample.warning.str();
-        }
-        return text + "\n";
     }
 };
 
@@ -306,15 +311,18 @@ private:
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
-Result<void> prepareHeatMapFolder(const std::string& folder, const ModelFile& model)
+Result<void> prepareHeatMapFolder(const PredictArguments& arguments, const ModelFile& model)
 {
     // Only the patch head on the pretrained backbone sets goodUnit, and only if there is a good class.
     if (model.description().network.layers.front().goodUnit == 0) {
         return error("--heat-maps needs the pretrained model and a good class");
     }
+    if (arguments.watch) {  // A restart goes on in the same folder, and FolderWatcher creates it.
+        return {};
+    }
     std::error_code failure;
-    std::filesystem::create_directories(folder, failure);
-    if (failure || !std::filesystem::is_empty(folder, failure)) {
+    std::filesystem::create_directories(arguments.heatMaps, failure);
+    if (failure || !std::filesystem::is_empty(arguments.heatMaps, failure)) {
         return error("--heat-maps needs a new or empty folder that can be written");
     }
     return {};
@@ -378,13 +386,61 @@ int printPredictions(Predictor& predictor, const PredictArguments& arguments)
     return exitCode;
 }
 
+std::string watchedImageLine(const ModelFile& model, const datasets::WatchedImage& image)
+{
+    const LocalizedText& rejection = image.prediction.rejection;
+    if (rejection.text.empty()) {
+        return predictionLine(model, image.prediction, image.name);
+    }
+    return std::string(datasets::kUnreadable) + "  " + image.name + ": " + rejection.str() + "\n";
+}
+
+/// Prints \p problem unless it is the one that was \p printed last.
+void printIfNew(const LocalizedText& problem, std::string& printed)
+{
+    const std::string text = problem.str();
+    if (!text.empty() && text != printed) {
+        printDiagnostic(text, kExitDone);
+    }
+    printed = text;
+}
+
+/// Judges the images of a folder as they arrive, until the user or the system stops it. Returns the exit code.
+Result<int> watchFolder(const ModelFilePtr& model, const InspectionRule& rule, const PredictArguments& arguments)
+{
+    if (arguments.files.size() != 1) {
+        return error("--watch takes one folder, and watches its subfolders too");
+    }
+    const datasets::WatchOptions options{
+        .folder = arguments.files.front(), .log = arguments.log, .heatMaps = arguments.heatMaps};
+    GOSSIP_TRY_ASSIGN(const auto watcher, datasets::FolderWatcher::open(model, rule, options));
+    if (!arguments.quiet) {
+        printDiagnostic("Watching " + options.folder + ". The log is " + options.log + ". Ctrl-C stops.", kExitDone);
+    }
+    std::string delay;
+    std::string warning;
+    int exitCode = kExitDone;
+    while (exitCode == kExitDone && !stopRequested()) {
+        const datasets::WatchUpdate update = watcher->poll();
+        std::string lines;
+        for (const datasets::WatchedImage& image : update.images) {
+            lines += watchedImageLine(*model, image);
+        }
+        exitCode = printOutput(lines);
+        printIfNew(update.delay, delay);
+        printIfNew(update.warning, warning);
+        std::this_thread::sleep_for(update.pause);
+    }
+    return exitCode;
+}
+
 /// Prints a trained model's prediction for every file, one line each.
 /// \return The exit code: kExitFailed if a file or row could not be read or the user pressed Ctrl-C.
 Result<int> predictCommand(const PredictArguments& arguments)
 {
     GOSSIP_TRY_ASSIGN(const ModelFilePtr model, ModelFile::read(arguments.model, arguments.site));
     if (!arguments.heatMaps.empty()) {
-        GOSSIP_TRY(prepareHeatMapFolder(arguments.heatMaps, *model));
+        GOSSIP_TRY(prepareHeatMapFolder(arguments, *model));
     }
     printModelNotes(*model, arguments);
     InspectionRule rule = model->inspection();
@@ -396,6 +452,9 @@ Result<int> predictCommand(const PredictArguments& arguments)
         return printDiagnostic("--threshold needs a model with a good class, and this model has none", kExitBadInput);
     }
     installSignalHandlers();
+    if (arguments.watch) {
+        return watchFolder(model, rule, arguments);
+    }
     for (const std::string& path : arguments.files) {
         predictor.add(path, [](double) { return !stopRequested(); });
     }
@@ -426,20 +485,30 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     CLI::Option* json = predict->add_flag_callback(
         "--json", [arguments] { arguments->format = PredictionFormat::json; },
         "Print JSON with the probability of every class");
-    predict
-        ->add_flag_callback(
-            "--csv", [arguments] { arguments->format = PredictionFormat::csv; },
-            "Print CSV with the probability of every class")
-        ->excludes(json);
+    CLI::Option* csv = predict
+                           ->add_flag_callback(
+                               "--csv", [arguments] { arguments->format = PredictionFormat::csv; },
+                               "Print CSV with the probability of every class")
+                           ->excludes(json);
+    CLI::Option* watch =
+        predict->add_flag("--watch", arguments->watch, "Judge each image that is saved in the folder, until Ctrl-C");
+    CLI::Option* log =
+        predict->add_option("--log", arguments->log, "The CSV file to which --watch appends a row for each image");
+    log->type_name("FILE")->needs(watch);
+    watch->needs(log)->excludes(json)->excludes(csv);
     addQuietFlag(*predict, arguments->quiet);
-    predict->footer("Files are preprocessed exactly like the training data. Unreadable or skipped files and rows are "
-                    "reported on standard error, and the rest are still classified. An unreliable verdict is printed "
-                    "as OK? or NG?, with the reason.\n"
-                    "Exit status: 0 success, 1 some files or rows could not be read, 2 invalid usage or input.\n"
-                    "\n"
-                    "Examples:\n"
-                    "  gossiplab-cli predict results/p002/model.onnx new-images\n"
-                    "  gossiplab-cli predict model.onnx part-17.jpg --threshold 1.5 --csv > out.csv");
+    predict->footer(
+        "Files are preprocessed exactly like the training data. Unreadable or skipped files and rows are "
+        "reported on standard error, and the rest are still classified. An unreliable verdict is printed "
+        "as OK? or NG?, with the reason.\n"
+        "--watch begins with the images that its log lacks, so a restart skips and repeats none. It waits for "
+        "half-written files, for a drive that is gone, and for a log that is open in Excel.\n"
+        "Exit status: 0 success, 1 some files or rows could not be read, 2 invalid usage or input.\n"
+        "\n"
+        "Examples:\n"
+        "  gossiplab-cli predict results/p002/model.onnx new-images\n"
+        "  gossiplab-cli predict model.onnx part-17.jpg --threshold 1.5 --csv > out.csv\n"
+        "  gossiplab-cli predict model.onnx camera-images --watch --log line1.csv");
     predict->callback([arguments, &exitCode] { exitCode = exitCodeOf(predictCommand(*arguments)); });
 }
 

@@ -384,7 +384,12 @@ LocalizedText tryModelAdvice(const Study& study)
     } else if (study.hasHeatMaps()) {
         sentences.add(GOSSIP_TEXT("Check that the marks lie on real defects."));
     }
-    sentences.add(GOSSIP_TEXT("Try the model beside today’s inspection for a month."));
+    if (study.data.isTable) {
+        sentences.add(GOSSIP_TEXT("Try the model beside today’s inspection for a month."));
+    } else {
+        sentences.add(
+            GOSSIP_TEXT("Try the model beside today’s inspection for a month, with “Watch a folder” in Review."));
+    }
     return sentences.text();
 }
 

@@ -27,6 +27,9 @@
 #include <QSlider>
 #include <QTimer>
 
+#include <fcntl.h>
+
+#include <csignal>
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -102,6 +105,8 @@ private Q_SLOTS:
     void nothingBelongsToOtherData();
     void aThresholdSetByHandSurvivesARestart();
     void theTrialAndTheExportDecideAlike();
+    void aWatchedFolderShowsEachVerdict();
+    void aDriveThatHangsDoesNotFreezeTheWindow();
     void keysCorrectLabelsAndAReopenedStudyIsRepeated();
     void tenThousandImagesAreReadOnlyWhereTheyAreSeen();
     void watchingTrainsTheGossipArm();
@@ -131,6 +136,8 @@ private:
     [[nodiscard]] QStringList newImages() const;
     void dropOnTrial(const QStringList& files);
     [[nodiscard]] QString exportTo(const QString& folder);
+    void watch(const QString& folder, const QString& log);
+    [[nodiscard]] QString verdict() { return user::control<QLabel>(window(), "Verdict").text(); }
 
     WindowRig m_rig;
     QTemporaryDir m_folder;
@@ -281,6 +288,24 @@ QString TestStudyScreen::exportTo(const QString& folder)
         qFatal("The export was not confirmed.");
     }
     return target.filePath(target.entryList({"*.onnx"}).value(0));
+}
+
+/// Answers the dialogs of "Watch a folder…". An empty \p log accepts the one that is proposed.
+void TestStudyScreen::watch(const QString& folder, const QString& log)
+{
+    QTimer answer;
+    answer.callOnTimeout([&] {
+        if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+            const QString& path = dialog->acceptMode() == QFileDialog::AcceptSave ? log : folder;
+            if (!path.isEmpty()) {
+                dialog->findChild<QLineEdit*>("fileNameEdit")->setText(path);
+            }
+            static_cast<QDialog*>(dialog)->accept();
+        }
+    });
+    answer.start(10);
+    click("3 Review");
+    click("Watch a folder…");
 }
 
 void TestStudyScreen::aDroppedFolderBecomesAResult()
@@ -517,6 +542,76 @@ void TestStudyScreen::theTrialAndTheExportDecideAlike()
     QVERIFY(!canReset());
 }
 
+void TestStudyScreen::aWatchedFolderShowsEachVerdict()
+{
+    const QString study = copyOfStudy("watched");
+    const QDir camera(m_folder.filePath("line/B"));
+    const QString log = m_folder.filePath("line.csv");
+    camera.mkpath(".");
+    openStudy(study);
+    QVERIFY(resultText().contains("with “Watch a folder” in Review"));
+    useTheModel();
+    const QStringList files{images() + "/B/scratch/0.png", images() + "/B/good/0.png"};
+    QCOMPARE(decisionsOf(exportTo("for-the-line"), files), QStringList({"NG", "OK"}));
+    watch(camera.path(), log);
+    QCOMPARE(verdict(), "Waiting");
+    QFile::copy(files[0], camera.filePath("1.png"));
+    QTRY_COMPARE_WITH_TIMEOUT(verdict(), "NG", kPatienceMs);
+    QVERIFY(user::control<QLabel>(window(), "Verdict").fontInfo().pixelSize() > 100);
+    QVERIFY(!user::control<LargeView>(window(), "Large view").scene()->itemsBoundingRect().isEmpty());
+
+    m_rig.language().setChoice("ja");
+    processPendingEvents();
+    QCOMPARE(clippedTexts(&window()), QStringList());
+    m_rig.language().setChoice("en");
+    processPendingEvents();
+    QFile::copy(files[1], camera.filePath("2.png"));
+    QTRY_COMPARE_WITH_TIMEOUT(verdict(), "OK", kPatienceMs);
+    user_files::write(camera, {{"3.png", "damaged"}});
+    QTRY_VERIFY_WITH_TIMEOUT(shows("3.png is incomplete or unreadable"), kPatienceMs);
+    QCOMPARE(verdict(), "Waiting");
+    QTRY_COMPARE_WITH_TIMEOUT(verdict(), "Unreadable", kPatienceMs);
+
+    m_rig.restart();
+    QFile::copy(files[1], camera.filePath("4.png"));
+    openStudy(study);
+    watch(camera.path(), {});
+    QTRY_VERIFY_WITH_TIMEOUT(shows("NG: 1 · OK: 2 · Unreadable: 1"), kPatienceMs);
+    QVERIFY(shows(log));
+    openStudy(m_study);
+    QVERIFY(!yourData().watch().isActive());
+}
+
+void TestStudyScreen::aDriveThatHangsDoesNotFreezeTheWindow()
+{
+    const QDir camera(m_folder.filePath("hanging/B"));
+    const QString log = m_folder.filePath("hanging.csv");
+    camera.mkpath(".");
+    QFile::copy(images() + "/B/good/0.png", camera.filePath("1.png"));
+    openStudy(m_study);
+    watch(camera.path(), log);
+    QTRY_COMPARE_WITH_TIMEOUT(verdict(), "OK", kPatienceMs);
+    QFile file(log);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    // A lease makes every other open() of the file wait until it is given up. Its notice is a harmless signal.
+    fcntl(file.handle(), F_SETSIG, SIGURG);
+    if (fcntl(file.handle(), F_SETLEASE, F_RDLCK) != 0) {
+        QSKIP("This file system has no leases.");
+    }
+    QFile::copy(images() + "/B/scratch/0.png", camera.filePath("2.png"));
+    QTRY_VERIFY_WITH_TIMEOUT(shows("taking unusually long"), kPatienceMs);
+    QCOMPARE(verdict(), "Waiting");
+    click("Stop watching");
+    QVERIFY(shows("Your files are not touched."));
+    QVERIFY(BackgroundJob::hasPendingWork());
+
+    file.close();
+    watch(camera.path(), log);
+    QTRY_VERIFY_WITH_TIMEOUT(shows("NG: 1 · OK: 1"), kPatienceMs);
+    window().close();
+    QTRY_VERIFY_WITH_TIMEOUT(!window().isVisible(), kPatienceMs);
+}
+
 void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
 {
     const QString folder = copyOfStudy("corrected");
@@ -582,8 +677,8 @@ void TestStudyScreen::tenThousandImagesAreReadOnlyWhereTheyAreSeen()
     click("All images");
     QCOMPARE(list->model()->rowCount(), 10'000);
     QTest::keyClick(list, Qt::Key_End);
-    QTRY_COMPARE_WITH_TIMEOUT(window().findChild<LargeView*>()->accessibleDescription(), "The file is missing",
-                              kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(user::control<LargeView>(window(), "Large view").accessibleDescription(),
+                              "The file is missing", kPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(read > 5, kPatienceMs);
     QVERIFY(read < 200);
 }

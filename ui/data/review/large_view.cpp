@@ -49,7 +49,8 @@ void LargeView::showSample(const Review& review, const std::shared_ptr<const Rev
             if (image.isNull()) {
                 showText(ReviewListModel::markOf(state));
             } else {
-                showImage(image, heat, preprocessing);
+                showImage(image);
+                showHeatMap(heat, preprocessing);
             }
         };
     });
@@ -65,11 +66,17 @@ void LargeView::showText(const QString& text)
     viewport()->update();
 }
 
-void LargeView::showImage(const QImage& image, const std::vector<float>& heat, const std::string& preprocessing)
+void LargeView::showImage(const QImage& image)
 {
+    showText({});
     m_image->setPixmap(QPixmap::fromImage(image));
     setSceneRect(image.rect());
     setZoom(1.0);
+}
+
+void LargeView::showHeatMap(const std::vector<float>& heat, const std::string& preprocessing)
+{
+    const QSize image = m_image->pixmap().size();
     const Result<datasets::ImagePreprocessing> input = datasets::parseImagePreprocessing(preprocessing);
     if (!input || heat.empty()) {
         return;

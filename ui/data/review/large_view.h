@@ -17,7 +17,8 @@ public:
     LargeView();
 
     void showSample(const Review& review, const std::shared_ptr<const ReviewImages>& images, std::size_t sample);
-    void showText(const QString& text);  ///< In place of an image.
+    void showImage(const QImage& image);  ///< Shows it as it is, without a heat map.
+    void showText(const QString& text);   ///< In place of an image.
     void setShowsHeatMap(bool shows);
 
 protected:
@@ -26,7 +27,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void showImage(const QImage& image, const std::vector<float>& heat, const std::string& preprocessing);
+    void showHeatMap(const std::vector<float>& heat, const std::string& preprocessing);
     void setZoom(double zoom);
 
     QGraphicsPixmapItem* m_image;

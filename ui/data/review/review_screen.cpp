@@ -20,6 +20,7 @@
 #include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QSettings>
 #include <QTimer>
 
 namespace gossip::ui {
@@ -27,6 +28,9 @@ namespace gossip::ui {
 namespace {
 
 using ReviewListKind = ReviewFilter::List;
+
+constexpr QLatin1String kWatchedFolderKey("watch/folder");
+constexpr QLatin1String kWatchLogKey("watch/log");
 
 /// The samples of other PCs cannot be reviewed here, so their misses are left out.
 std::vector<KindResult> missesOnThisNode(Study study)
@@ -158,6 +162,29 @@ ReviewListKind initialListOf(const Review& review)
     return hasMisses ? ReviewListKind::missed : ReviewListKind::all;
 }
 
+/// Asks for the log of a watched folder. It proposes the last one if the folder is the same, so that a restart goes on
+/// where the watch ended. Returns an empty string if the user cancels.
+QString askForWatchLog(QWidget* parent, const QString& folder)
+{
+    QSettings settings;
+    QString proposal = QDir::home().filePath(QDir(folder).dirName() + QLatin1String("-log.csv"));
+    if (settings.value(kWatchedFolderKey).toString() == folder) {
+        proposal = settings.value(kWatchLogKey).toString();
+    }
+    QFileDialog dialog(parent, ReviewScreen::tr("Start a log, or choose one to continue"), proposal,
+                       ReviewScreen::tr("CSV (*.csv)"));
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setOption(QFileDialog::DontConfirmOverwrite);  // Unlike with askWhereToSave(), no file is replaced.
+    dialog.setDefaultSuffix(QStringLiteral("csv"));
+    if (dialog.exec() != QDialog::Accepted) {
+        return {};
+    }
+    const QString log = dialog.selectedFiles().value(0);
+    settings.setValue(kWatchedFolderKey, folder);
+    settings.setValue(kWatchLogKey, log);
+    return log;
+}
+
 /// Writes a file, but refuses to replace one of the study's \p inputs.
 Result<void> writeUnlessInput(const std::string& path, const std::string& text, const std::vector<std::string>& inputs)
 {
@@ -185,6 +212,7 @@ ReviewScreen::ReviewScreen(DataSession& session, QWidget* parent)
       m_list(new ReviewList(m_samples)),
       m_panel(new SamplePanel),
       m_add(new QPushButton),
+      m_watch(new QPushButton(tr("Watch a folder…"))),
       m_progress(new QProgressBar),
       m_cancel(new QPushButton(tr("Cancel"))),
       m_changes(makePlainLabel({}, "muted")),
@@ -271,6 +299,7 @@ void ReviewScreen::makeFooter(QBoxLayout* footer)
     menu->addAction(tr("Choose files…"), this, [this] { predict(QFileDialog::getOpenFileNames(this, m_add->text())); });
     m_add->setMenu(menu);
     m_add->setToolTip(tr("Lets the exported model judge them. You can also drop them on this page."));
+    m_watch->setToolTip(tr("Judges each image as a camera’s software saves it, and adds a row to a CSV file."));
     save->setToolTip(tr("Saves the list that is shown, with the model’s answers and your labels."));
     setRole(m_add, "menu");
     setRole(m_undo, "link");
@@ -281,12 +310,14 @@ void ReviewScreen::makeFooter(QBoxLayout* footer)
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setTextVisible(false);
     footer->addWidget(m_add);
+    footer->addWidget(m_watch);
     footer->addWidget(save);
     footer->addWidget(m_progress);
     footer->addWidget(m_cancel);
     footer->addWidget(m_changes, 1);
     footer->addWidget(m_undo);
     footer->addWidget(m_repeat);
+    connect(m_watch, &QPushButton::clicked, this, &ReviewScreen::watchFolder);
     connect(save, &QPushButton::clicked, this, &ReviewScreen::saveCsv);
     connect(m_cancel, &QPushButton::clicked, &m_predicting, &BackgroundJob::requestStop);
     connect(m_undo, &QPushButton::clicked, this, [this] { finishChange(m_review->undo()); });
@@ -472,6 +503,7 @@ void ReviewScreen::refreshFooter()
     const StudyData& studied = study().data;
     m_add->setText(studied.isTable ? tr("Add new rows…") : tr("Add new images…"));
     m_add->setEnabled(!m_predicting.isBusy());
+    m_watch->setVisible(!studied.isTable);
     m_progress->setVisible(m_predicting.isBusy());
     m_cancel->setVisible(m_predicting.isBusy());
 
@@ -639,6 +671,28 @@ void ReviewScreen::showPredictions(const Result<PredictedFiles>& files)
     m_kind->setCurrentIndex(0);
     m_folder->setCurrentIndex(0);
     rereadFiles();
+}
+
+void ReviewScreen::watchFolder()
+{
+    const QString folder =
+        QFileDialog::getExistingDirectory(this, tr("Watch a folder"), QSettings().value(kWatchedFolderKey).toString());
+    if (folder.isEmpty() || !m_review) {
+        return;
+    }
+    const std::shared_ptr<Review> review = m_review;
+    const std::optional<std::vector<NewFiles>> batches = assignModels({folder});
+    if (!batches) {
+        return;
+    }
+    if (batches->size() > 1) {
+        Q_EMIT failed(tr("This folder holds several sites, and each has its own threshold. Choose the folder of one."));
+        return;
+    }
+    const QString log = askForWatchLog(this, folder);
+    if (!log.isEmpty() && review == m_review) {  // Another PC may have begun a study while the dialogs were open.
+        m_session.watch().start(batches->front().model, folder, log);
+    }
 }
 
 void ReviewScreen::saveCsv()

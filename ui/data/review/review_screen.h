@@ -62,6 +62,7 @@ private:
     void startPredicting(const std::vector<NewFiles>& batches);
     QStringList addToReview(const PredictedFiles& files);
     void showPredictions(const Result<PredictedFiles>& files);
+    void watchFolder();
     void saveCsv();
 
     DataSession& m_session;
@@ -80,6 +81,7 @@ private:
     ReviewList* m_list;
     SamplePanel* m_panel;
     QPushButton* m_add;
+    QPushButton* m_watch;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
     QLabel* m_changes;
