@@ -246,7 +246,7 @@ void TestReportFiles::anUnknownPdfComesBackAsItIs()
 void TestReportFiles::writeFailuresAreReported()
 {
     const QTemporaryDir dir;
-    const Result<report::Document> document = report::buildReport(runIn, datasets::infoOf(dir, crashing()));
+    const Result<report::Document> document = report::buildReport(runIn(dir, crashing()), datasets::infoOf);
     QVERIFY(document);
     QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
 }
