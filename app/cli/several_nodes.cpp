@@ -9,6 +9,8 @@
 #include "engine/remote/transport/address.h"
 #include "engine/scenario/command_line.h"
 
+#include <future>
+
 namespace gossip::cli {
 namespace {
 
@@ -30,10 +32,21 @@ std::string coarseStateText(const ClusterNodeStatus& node, const std::string& le
 {
     const bool isDownloading = node.metrics.state == NodeState::downloading;
     const bool isDeciding = node.metrics.state == NodeState::asked && node.name != leaderName;
-    if (!node.isConnected() || isDownloading || isDeciding) {
+    const bool hasFailed = node.metrics.state == NodeState::failed;
+    if (!node.isConnected() || isDownloading || isDeciding || hasFailed) {
         return node.stateText().str();
     }
     return "Connected";
+}
+
+/// Returns the command with which this leader continues its study.
+std::string resumeCommand(const NodeStatus& status)
+{
+    std::string command = "gossiplab-cli study " + shellQuoted(status.approvedFolder) + " --resume";
+    if (status.port != kClusterPort) {
+        command += " --port " + std::to_string(status.port);
+    }
+    return command;
 }
 
 /// Says how to go on without the sites that hold up the study. It is empty if there are none.
@@ -43,12 +56,9 @@ std::string goingOnAdvice(const NodeStatus& status)
     if (sites.empty()) {
         return {};
     }
-    std::string command = "gossiplab-cli study " + shellQuoted(status.approvedFolder) + " --resume";
+    std::string command = resumeCommand(status);
     for (const std::string& site : sites) {
         command += " --without " + shellQuoted(site);
-    }
-    if (status.port != kClusterPort) {
-        command += " --port " + std::to_string(status.port);
     }
     return "To go on without " + commaSeparated(sites) + ", press Ctrl-C and run: " + command;
 }
@@ -82,6 +92,7 @@ NodeStatus WatchedNode::report()
     } else {
         reportConnection(status);
     }
+    reportOwnFailure(status);
     const bool hasHeardLeader = status.isConnected && status.nodes.front().isConnected();
     if (hasHeardLeader) {
         reportNodes(status);
@@ -89,6 +100,19 @@ NodeStatus WatchedNode::report()
         printIfNew("left out", "The study goes on without ", commaSeparated(status.leftOut));
     }
     return status;
+}
+
+void WatchedNode::reportOwnFailure(const NodeStatus& status)
+{
+    const std::string failure = status.ownFailure.str();
+    const std::string previous = std::exchange(m_printed["own failure"], failure);
+    if (failure == previous || failure.empty()) {
+        return;
+    }
+    printDiagnostic(failure, kExitFailed);
+    if (status.offer && !status.approvedFolder.empty()) {
+        printNews("The study waits for this PC, which keeps its consent and tries again by itself.");
+    }
 }
 
 void WatchedNode::reportConnection(const NodeStatus& status)
@@ -106,10 +130,12 @@ void WatchedNode::reportConnection(const NodeStatus& status)
 void WatchedNode::reportNodes(const NodeStatus& status)
 {
     for (const ClusterNodeStatus& node : status.nodes) {
-        if (node.name != status.self && node.metrics.state != NodeState::connecting) {
+        const bool isOnItsWay = node.metrics.state == NodeState::connecting || node.metrics.state == NodeState::awaited;
+        if (node.name != status.self && !isOnItsWay) {
             printIfNew("state of " + node.name, node.name + ": ", coarseStateText(node, status.nodes.front().name));
         }
-        printIfNew("problem of " + node.name, "", node.metrics.problem.str());
+        const bool hasOwnFailure = node.name == status.self && node.metrics.state == NodeState::failed;
+        printIfNew("problem of " + node.name, "", hasOwnFailure ? "" : node.metrics.problem.str());
         if (node.isConnected() && node.keepsDroppingOut()) {
             printIfNew("dropouts of " + node.name, "", node.detailText().str());
         }
@@ -152,6 +178,42 @@ Result<std::vector<std::string>> WatchedNode::waitForNodes(std::size_t count)
         std::this_thread::sleep_for(kNodePollInterval);
     }
     return error("Stopped while waiting for the other PCs");
+}
+
+Result<Study> WatchedNode::attendStudy(const std::function<Result<Study>()>& takePart, bool consentsAlways)
+{
+    std::future<Result<Study>> study = std::async(std::launch::async, takePart);
+    bool hasAsked = false;
+    while (study.wait_for(kNodePollInterval) != std::future_status::ready) {
+        if (!m_node->status().isAskedAgain) {
+            hasAsked = false;
+        } else if (!hasAsked) {
+            report();  // The question refers to the failure that this prints.
+            hasAsked = !askAgain(consentsAlways);
+        }
+    }
+    return study.get();
+}
+
+bool WatchedNode::askAgain(bool consentsAlways)
+{
+    constexpr std::size_t kYes = 0;
+    constexpr std::size_t kWithdraw = 2;
+    std::optional<std::size_t> answer = kYes;
+    if (!consentsAlways) {
+        answer = askOnTerminal("Do you take part with the changed data?",
+                               {"Yes", "Not yet; I will put the samples back", "No, end the study for all sites"});
+    }
+    if (answer == kYes) {
+        m_node->consentAgain();
+    } else if (answer == kWithdraw) {
+        m_node->decline();
+    } else if (!stopRequested()) {
+        const NodeStatus status = m_node->status();
+        const std::string command = status.isLeader ? resumeCommand(status) : "gossiplab-cli join";
+        printNews("To consent to the changed data, press Ctrl-C and run: " + command + " --yes");
+    }
+    return answer == kYes;
 }
 
 Result<UserData> inspectSiteData(const std::string& path, Settings& settings, bool quiet,

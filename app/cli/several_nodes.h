@@ -28,8 +28,14 @@ public:
     NodeStatus report();
     /// Invites PCs until \p count are connected, including this one, and returns their names. Fails on Ctrl-C.
     Result<std::vector<std::string>> waitForNodes(std::size_t count);
+    /// Calls \p takePart, which blocks, on another thread. If this PC's data change meanwhile, the user is asked again.
+    /// \param consentsAlways  Answers that question with yes.
+    Result<Study> attendStudy(const std::function<Result<Study>()>& takePart, bool consentsAlways);
 
 private:
+    /// Asks whether to take part with changed data, acts on the answer, and returns true if that was yes.
+    bool askAgain(bool consentsAlways);
+    void reportOwnFailure(const NodeStatus& status) GOSSIP_REQUIRES(m_mutex);
     void reportConnection(const NodeStatus& status) GOSSIP_REQUIRES(m_mutex);
     void reportNodes(const NodeStatus& status) GOSSIP_REQUIRES(m_mutex);
     /// Prints \p prefix and \p text, unless the text is empty or the same as the last one on this \p topic.

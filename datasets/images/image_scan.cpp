@@ -8,6 +8,7 @@
 #include "engine/core/spec/import_spec.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace gossip::datasets {
@@ -18,11 +19,13 @@ constexpr std::size_t kMaxTriedLists = 10;
 /// The files of a tree whose names look like those of images.
 class TreeImageFiles : public ImageFiles {
 public:
-    explicit TreeImageFiles(std::shared_ptr<const FileTree> tree) : m_tree(std::move(tree))
+    /// \param only  See ImportSpec::only.
+    TreeImageFiles(std::shared_ptr<const FileTree> tree, const std::set<std::string>& only) : m_tree(std::move(tree))
     {
         const std::vector<TreeFile>& all = m_tree->listing().files;
         for (std::size_t i = 0; i < all.size(); ++i) {
-            if (looksLikeImage(all[i].name)) {
+            const bool isWanted = only.empty() || only.contains(all[i].name);
+            if (isWanted && looksLikeImage(all[i].name)) {
                 m_treeIndices.push_back(i);
                 m_files.push_back({all[i].name, all[i].bytes, all[i].modifiedNs, all[i].changeTime});
             }
@@ -114,7 +117,7 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
     const std::string chosen = spec.import->list.empty() ? source.chosenFile : normalizeNfc(spec.import->list);
     ImageScan scan{.path = spec.path,
                    .tree = source.tree,
-                   .files = std::make_shared<const TreeImageFiles>(source.tree),
+                   .files = std::make_shared<const TreeImageFiles>(source.tree, spec.import->only),
                    .lists = {}};
     if (chosen == kNone) {
         return scan;

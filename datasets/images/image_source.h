@@ -27,8 +27,8 @@ struct ImageScan {
     std::vector<Sample> added = {};  ///< Images from elsewhere, with their classes and sites. Their files come last.
 };
 
-/// Reads the lists, if there are any, but no image. Of \p spec, only the path, the list and the text format matter.
-/// Fails if the chosen list is missing or cannot be read.
+/// Reads the lists, if there are any, but no image. Of \p spec, only the path, the list, the text format and
+/// ImportSpec::only matter. Fails if the chosen list is missing or cannot be read.
 Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec);
 
 /// Returns the roles of the folder levels or of the list's columns: those of \p options, or else the proposed ones.

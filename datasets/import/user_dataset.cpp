@@ -127,7 +127,7 @@ Error withAssumptions(Error refusal, const ImportReport& report)
 Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const auto inputsOf = [](const DatasetSpec& each) {
-        return std::tie(each.path, each.import->list, each.import->text, each.import->corrections);
+        return std::tie(each.path, each.import->list, each.import->text, each.import->corrections, each.import->only);
     };
     const bool hasScan = m_images || m_tables;
     if (!hasScan || inputsOf(spec) != inputsOf(m_scannedWith)) {

@@ -97,23 +97,36 @@ TableRows::TableRows(const TableScan& scan, const ImportSpec& options)
 {
     const std::unordered_set<std::string> excluded = excludedNames(options);
     for (const TableFile& file : scan.files) {
-        if (excluded.contains(file.name)) {
-            continue;
+        if (!excluded.contains(file.name)) {
+            addFile(file, excluded, options.only);
         }
-        m_files.push_back(&file);
-        m_first = m_files.front();
-        m_places.emplace_back();
-        for (const std::string& name : columns()) {
-            m_places.back().push_back(file.table.columnNamed(name));
+    }
+}
+
+void TableRows::addFile(const TableFile& file, const std::unordered_set<std::string>& excluded,
+                        const std::set<std::string>& only)
+{
+    const std::size_t rowsBefore = count();
+    m_files.push_back(&file);
+    for (std::size_t row = 0; row < file.table.rowCount(); ++row) {
+        m_rows.push_back({.file = m_files.size() - 1, .inFile = row, .problem = file.table.problemOf(row)});
+        const std::string name = nameOf(count() - 1);
+        if (!only.empty() && !only.contains(name)) {
+            m_rows.pop_back();
+        } else if (excluded.contains(name)) {
+            m_rows.back().problem = {GOSSIP_TEXT("excluded manually"), {}};
+        } else if (isSummaryRow(file.table, row)) {
+            m_rows.back().problem = {GOSSIP_TEXT("it is a total or a statistic of other rows"), {}};
         }
-        for (std::size_t row = 0; row < file.table.rowCount(); ++row) {
-            m_rows.push_back({.file = m_files.size() - 1, .inFile = row, .problem = file.table.problemOf(row)});
-            if (excluded.contains(nameOf(count() - 1))) {
-                m_rows.back().problem = {GOSSIP_TEXT("excluded manually"), {}};
-            } else if (isSummaryRow(file.table, row)) {
-                m_rows.back().problem = {GOSSIP_TEXT("it is a total or a statistic of other rows"), {}};
-            }
-        }
+    }
+    if (!only.empty() && count() == rowsBefore) {
+        m_files.pop_back();
+        return;
+    }
+    m_first = m_files.front();
+    m_places.emplace_back();
+    for (const std::string& name : columns()) {
+        m_places.back().push_back(file.table.columnNamed(name));
     }
 }
 

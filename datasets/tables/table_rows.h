@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -18,7 +19,7 @@ namespace gossip::datasets {
 /// The rows of all files of a scan as one table, whose columns are matched by name. The scan must outlive the object.
 class TableRows {
 public:
-    /// Skips the files in `options.exclude`.
+    /// Skips the files in `options.exclude`, and whatever `options.only` leaves out.
     TableRows(const TableScan& scan, const ImportSpec& options);
 
     [[nodiscard]] const TableFile& firstFile() const { return *m_first; }
@@ -51,6 +52,9 @@ private:
         std::size_t inFile = 0;  ///< The row in that file's table.
         LocalizedText problem = {};
     };
+    void addFile(const TableFile& file, const std::unordered_set<std::string>& excluded,
+                 const std::set<std::string>& only);
+
     const TableFile* m_first;
     bool m_hasSeveralFiles;
     std::vector<const TableFile*> m_files;

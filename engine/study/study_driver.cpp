@@ -183,6 +183,16 @@ Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& opti
     return RemainingTrainings(sites, study, options, save).run();
 }
 
+Result<void> storeResult(Sites& sites, Study& study, const std::string& folder,
+                         const std::function<Result<void>()>& save)
+{
+    GOSSIP_TRY(sites.keepForReview(study));
+    if (const StudyImages images = sites.examples(study); !images.empty()) {
+        GOSSIP_TRY(platform::writeFileAtomically(folder + kImagesFile, toBytes(images)));
+    }
+    return save();
+}
+
 /// Removes the models that are never exported, including those from before a site was left out. With their Gaussians,
 /// they would take most of the folder.
 void removeTestedModels(const Study& study, const std::string& folder)
@@ -223,13 +233,16 @@ try {
         return writeStudy(*study, options.folder);
     };
     GOSSIP_TRY_ASSIGN(const StudyData data, sites.open(study->scenario));
-    // A new study records its data, and a resumed one must find the same again. One that goes on without a site
-    // begins anew, because its scores, thresholds and models must all come from the same sites.
-    if (options.scenario || data.missingSites != study->data.missingSites) {
+    // A new study records its data, and a resumed one must find the same again. On several PCs, the data differ only
+    // if a site was left out or has consented again. The study then begins anew, because its scores, thresholds and
+    // models must all come from the same samples.
+    const StudyData& earlier = study->data;
+    const bool isSame =
+        data.sites == earlier.sites && data.classes == earlier.classes && data.ownSite == earlier.ownSite;
+    if (options.scenario || (!isSame && data.isOnSeveralNodes())) {
         study->data = data;
         study->bytesSent.clear();
-    }
-    if (data.sites != study->data.sites || data.classes != study->data.classes || data.ownSite != study->data.ownSite) {
+    } else if (!isSame) {
         return changedDataError();
     }
     GOSSIP_TRY(checkSomeSiteIsTested(*study));
@@ -239,11 +252,11 @@ try {
     if (!conclude(*study, statistics)) {
         return changedDataError();
     }
-    GOSSIP_TRY(sites.keepForReview(*study));
-    if (const StudyImages images = sites.examples(*study); !images.empty()) {
-        GOSSIP_TRY(platform::writeFileAtomically(options.folder + kImagesFile, toBytes(images)));
+    Result<void> stored = storeResult(sites, *study, options.folder, save);
+    while (!stored && options.shouldStoreAgain(stored.error())) {
+        stored = storeResult(sites, *study, options.folder, save);
     }
-    GOSSIP_TRY(save());
+    GOSSIP_TRY(stored);
     removeTestedModels(*study, options.folder);
     return study;
 } catch (const std::exception&) {

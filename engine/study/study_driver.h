@@ -22,6 +22,8 @@ struct StudyOptions {
     /// never concurrently.
     std::function<void(double share)> onProgress = [](double) {};
     std::function<bool()> shouldContinue = [] { return true; };  ///< Must be thread-safe.
+    /// Is asked on the calling thread if the finished result cannot be written. It may block until that has a chance.
+    std::function<bool(const Error&)> shouldStoreAgain = [](const Error&) { return false; };
 };
 
 /// Runs a study on this PC, on threadBudget() threads. It blocks until the study is complete. After a failure, a stop

@@ -6724,10 +6724,6 @@
         <translation>%1は実行のファイルを書き込めません。そのPCのディスクの空き容量を確認してください。</translation>
     </message>
     <message>
-        <source>%1 has left the run because of an error, which it shows.</source>
-        <translation>%1はエラーのため実行から抜けました。内容はそのPCに表示されています。</translation>
-    </message>
-    <message>
         <source>Fewer than half of the models that %1 sent have arrived. If its link is too slow, raise workers.step_ms, or communicate less often.</source>
         <translation>%1が送ったモデルのうち、届いたのは半分未満です。回線が遅い場合は、workers.step_ms を大きくするか、通信の頻度を下げてください。</translation>
     </message>
@@ -6874,10 +6870,6 @@
     <message>
         <source>The consent to this study has ended. The leader has to ask for a new one.</source>
         <translation>この導入評価への同意は終了しています。リーダーから改めて依頼してもらってください。</translation>
-    </message>
-    <message>
-        <source>%1 cannot go on with the study. Its own screen says why.</source>
-        <translation>%1は導入評価を続けられません。理由はそのPCの画面に表示されています。</translation>
     </message>
     <message>
         <source>A study on several PCs trains only the models that Gossip Lab proposes.</source>
@@ -8412,6 +8404,54 @@
     <message>
         <source>Try the model beside today’s inspection for a month, with “Watch a folder” in Review.</source>
         <translation>「見直し」の「フォルダーを監視」で、現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>%1 connects, but keeps losing its connection. Unless it is being restarted, its link is unstable, or a VPN drops large packets. In that case, lower the MTU on %1.</source>
+        <translation>%1は接続できますが、切断を繰り返しています。再起動を繰り返していなければ、回線が不安定か、VPNが大きなパケットを破棄しています。VPNの場合は、%1のMTUを下げてください。</translation>
+    </message>
+    <message>
+        <source>Has an error, and tries again by itself</source>
+        <translation>エラー発生（自動で再試行します）</translation>
+    </message>
+    <message>
+        <source>Has not reconnected yet</source>
+        <translation>再接続待ち</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full.</source>
+        <translation>%1のディスクに空きがありません。</translation>
+    </message>
+    <message>
+        <source>%1 cannot write its files.</source>
+        <translation>%1でファイルを保存できません。</translation>
+    </message>
+    <message>
+        <source>%1 cannot read its data.</source>
+        <translation>%1でデータを読み込めません。</translation>
+    </message>
+    <message>
+        <source>%1 does not have enough memory.</source>
+        <translation>%1のメモリが不足しています。</translation>
+    </message>
+    <message>
+        <source>%1 has an error, which its own screen shows.</source>
+        <translation>%1でエラーが発生しました。詳細はそのPCの画面に表示されています。</translation>
+    </message>
+    <message>
+        <source>Samples to which this PC has consented are gone from %1, or have changed. Put them back, or consent to the data as they are now. All sites then train again, and may learn about the samples that differ.</source>
+        <translation>このPCが同意したサンプルの一部が、%1から削除されたか、変更されています。元に戻すか、現在のデータで改めて同意してください。同意すると全拠点で学習し直し、変更されたサンプルの情報が相手の拠点に知られるおそれがあります。</translation>
+    </message>
+    <message>
+        <source>The data of %1 have changed, and it has consented again. All sites train again from the start.</source>
+        <translation>%1のデータが変更され、改めて同意が得られました。全拠点で最初から学習し直します。</translation>
+    </message>
+    <message>
+        <source>The data of %1 have changed since its consent, so it is asked again.</source>
+        <translation>%1のデータが同意の後に変更されたため、改めて同意を求めています。</translation>
+    </message>
+    <message>
+        <source>%1 has new samples, which this study does not use.</source>
+        <translation>%1にサンプルが追加されていますが、この導入評価では使いません。</translation>
     </message>
 </context>
 <context>
@@ -10670,6 +10710,18 @@ Images of more than 8 bits are always exported this way.</source>
         <source>Cancel</source>
         <translation>キャンセル</translation>
     </message>
+    <message>
+        <source>Take part with the changed data</source>
+        <translation>変更後のデータで同意して参加</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>再試行</translation>
+    </message>
+    <message>
+        <source>Tries now, without waiting for the next automatic try. No finished training is lost.</source>
+        <translation>次の自動再試行を待たずに、すぐに試します。完了した学習は失われません。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::PartFieldRow</name>
@@ -11763,7 +11815,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>At which site will the model be used?</source>
-        <translation type="unfinished"></translation>
+        <translation>どの拠点でこのモデルを使いますか？</translation>
     </message>
 </context>
 <context>
@@ -12166,6 +12218,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Keep running</source>
         <translation>実行を続ける</translation>
+    </message>
+    <message>
+        <source>The study waits for this PC.</source>
+        <translation>導入評価はこのPCの復旧を待っています。</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 #include "ui/lab/pc_bar.h"
 
 #include "ui/common/cluster/node_session.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/session/lab_session.h"
@@ -77,6 +78,9 @@ std::size_t PcBar::nodeCount() const
 QString PcBar::remark() const
 {
     const NodeStatus& status = m_lab.pcs().status();
+    if (!status.ownFailure.text.empty()) {
+        return engineText(status.ownFailure);
+    }
     const QString leader = status.nodes.empty() ? QString() : QString::fromStdString(status.nodes.front().name);
     const std::optional<JoinedRun> joined = m_lab.pcs().node()->joinedRun();
     const bool hasLostLeader = !status.isConnected || (!status.isLeader && joined && joined->hasLostLeader);

@@ -55,7 +55,12 @@ Result<AcceptedOffer> answerOffer(WatchedNode& node, const StudyOffer& offer, co
     const Result<UserData> data =
         inspectSiteData(arguments.data, settings, arguments.quiet, [&node](double share) { node->setProgress(share); });
     node->setProgress(std::nullopt);
-    GOSSIP_TRY(data);
+    if (!data) {
+        return Error{data.error().message, FailureKind::data};
+    }
+    if (!node->status().ownFailure.text.empty()) {
+        node->setDataFailure(offer, std::nullopt);
+    }
     std::vector<std::string> counts;
     for (const datasets::ClassReport& each : data->import.report.classes) {
         counts.push_back(each.name + " " + formatCount(each.total()));
@@ -86,10 +91,10 @@ Result<void> serveStudy(WatchedNode& node, const NodeStatus& status, const JoinA
     }
     printNews("Study began: " + options.folder);
     const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
-        if (consent) {
-            return node->takePart(*consent, complete);
-        }
-        return node->resumeStudy(complete);
+        const auto takePart = [&] {
+            return consent ? node->takePart(*consent, complete) : node->resumeStudy(complete);
+        };
+        return node.attendStudy(takePart, arguments.yes);
     });
     GOSSIP_TRY(study);
     printOutput(studyText(*study, options.folder));
@@ -97,8 +102,19 @@ Result<void> serveStudy(WatchedNode& node, const NodeStatus& status, const JoinA
     return {};
 }
 
+/// Tells the others that this PC cannot read its data, and blocks until it is time to answer \p offer again.
+void postponeAnswer(WatchedNode& node, const StudyOffer& offer, const Error& failure)
+{
+    constexpr std::chrono::seconds kRetryInterval{10};
+    node->setDataFailure(offer, failure);
+    const auto until = std::chrono::steady_clock::now() + kRetryInterval;
+    while (!stopRequested() && node->status().offer == offer && std::chrono::steady_clock::now() < until) {
+        std::this_thread::sleep_for(kNodePollInterval);
+    }
+}
+
 /// Serves the study that \p status offers. If that fails before this PC has consented, it declines, so that the other
-/// sites do not wait for it.
+/// sites do not wait for it. Data that cannot be read are no answer, because their drive may yet be mounted.
 void serveOrDeclineStudy(WatchedNode& node, const NodeStatus& status, const JoinArguments& arguments)
 {
     const Result<void> served = serveStudy(node, status, arguments);
@@ -106,8 +122,10 @@ void serveOrDeclineStudy(WatchedNode& node, const NodeStatus& status, const Join
         return;
     }
     const NodeStatus now = node->status();
-    const bool isUnanswered = now.offer == status.offer && now.approvedFolder.empty();
-    if (isUnanswered && !stopRequested()) {
+    const bool isUnanswered = now.offer == status.offer && now.approvedFolder.empty() && !stopRequested();
+    if (isUnanswered && served.error().kind == FailureKind::data) {
+        postponeAnswer(node, *status.offer, served.error());
+    } else if (isUnanswered) {
         node->decline();
         printDiagnostic("Declined the study. " + served.error().str(), kExitFailed);
     } else {
@@ -135,10 +153,25 @@ private:
     std::string m_endedFolder;
 };
 
+/// Fails for a mistyped \p path. A PC that returns to its leader may start before the drive with its data is mounted.
+Result<void> checkDataExist(const std::string& path)
+{
+    std::error_code unreadable;
+    if (path.empty() || std::filesystem::exists(path, unreadable)) {
+        return {};
+    }
+    if (!rememberedNodes()) {
+        return error("--data: there is no folder or file %1", {path});
+    }
+    printDiagnostic("Note: " + path + " does not exist now. A study will wait for it.", kExitDone);
+    return {};
+}
+
 /// Takes part in the leader's runs and studies until the user presses Ctrl-C. Returns the exit code.
 Result<int> joinCommand(const JoinArguments& arguments)
 {
     GOSSIP_TRY(checkSiteSettings(arguments.settings, /*isLeader=*/false));
+    GOSSIP_TRY(checkDataExist(arguments.data));
     installSignalHandlers();
     GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> joined,
                       Node::join(arguments.node, arguments.code, arguments.leaderAddress));
@@ -175,15 +208,14 @@ void addJoinCommand(CLI::App& app, int& exitCode)
     const auto arguments = std::make_shared<JoinArguments>();
     CLI::App* join = app.add_subcommand("join", "Take part in the runs and studies of another PC, until Ctrl-C");
     join->add_option("CODE", arguments->code, "The code that the leader shows (default: return to the last leader)");
-    join->add_option("--data", arguments->data, "This PC's images or table, for studies")
-        ->type_name("PATH")
-        ->check(CLI::ExistingPath.description(""));
+    join->add_option("--data", arguments->data, "This PC's images or table, for studies")->type_name("PATH");
     addSetOption(*join, arguments->settings, "dataset.import.good_class=OK");
     join->add_option("--leader", arguments->leaderAddress, "The leader's address (default: find it by broadcast)")
         ->type_name("HOST:PORT");
     addNodeOptions(*join, arguments->node);
-    join->add_flag("-y,--yes", arguments->yes,
-                   "Consent to every study without asking. This trusts the leader's choice of members");
+    join->add_flag(
+        "-y,--yes", arguments->yes,
+        "Consent to every study, and to changed data, without asking. This trusts the leader's choice of members");
     addOutOption(*join, arguments->folder, "The folder in which each study gets its own (default: runs)");
     addThreadsOption(*join, arguments->node.threads, "Number of training threads");
     addQuietFlag(*join, arguments->quiet);

@@ -45,6 +45,7 @@ struct StudyArguments {
     ProductionAssumptions prices;
     bool resume = false;
     std::vector<std::string> without;  ///< The sites that a resumed study leaves out.
+    bool yes = false;                  ///< Whether a resumed study may use this PC's changed data.
     bool repeat = false;
     bool json = false;
     bool quiet = false;
@@ -161,7 +162,7 @@ Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const
     if (!consent) {
         return error("The study was not started. To remove a PC: gossiplab-cli pcs --remove NAME");
     }
-    return node->takePart(*consent, options);
+    return node.attendStudy([&] { return node->takePart(*consent, options); }, /*consentsAlways=*/false);
 }
 
 /// Prints why a study has stopped and, if it can be continued, how. Returns the exit code.
@@ -185,7 +186,7 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
 {
     if (!isOnSeveralNodes) {
         GOSSIP_TRY(refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
-        GOSSIP_TRY(refuseOptions(command, {"--without"}, "applies only to a study on several PCs"));
+        GOSSIP_TRY(refuseOptions(command, {"--without", "--yes"}, "applies only to a study on several PCs"));
     }
     FolderReservation reservation;
     if (options.folder.empty()) {
@@ -206,7 +207,7 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
         if (complete.scenario) {
             return leadNewStudy(*node, complete, arguments);
         }
-        return (*node)->resumeStudy(complete);
+        return node->attendStudy([&] { return (*node)->resumeStudy(complete); }, arguments.yes);
     });
     if (!study) {
         return printStudyFailure(study.error(), options.folder, isOnSeveralNodes);
@@ -290,7 +291,7 @@ Result<int> revisitStudy(const CLI::App& command, const StudyArguments& argument
     }
     GOSSIP_TRY_ASSIGN(const Study stored, readStudyWithPrices(command, arguments));
     if (!arguments.resume || stored.isComplete()) {
-        GOSSIP_TRY(refuseOptions(command, {"--without"}, "applies only to an unfinished study"));
+        GOSSIP_TRY(refuseOptions(command, {"--without", "--yes"}, "applies only to an unfinished study"));
         return printStudy(stored, arguments.path, arguments);
     }
     if (stored.data.isOnSeveralNodes()) {
@@ -337,8 +338,8 @@ constexpr const char* kStudyHelp =
     "defects at one false-alarm rate. Data without sites get one model. On a terminal, it first asks the questions "
     "that the data raise.\n\n"
     "With --pcs, each PC is a site, and PATH is this PC's data. The sites consent, and send models and sums instead of "
-    "their samples; there is no centralized model. The study waits for a PC that drops out, and can go on without "
-    "any but the leader. ";
+    "their samples; there is no centralized model. The study waits for a PC that drops out or has an error, and can go "
+    "on without any but the leader. ";
 constexpr const char* kStudyExamples =
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
     "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
@@ -375,6 +376,8 @@ void addStudyCommand(CLI::App& app, int& exitCode)
     study->add_option("--without", arguments->without, "Go on without this PC; the others train every fold again")
         ->type_name("NAME")
         ->allow_extra_args(false)
+        ->needs(resume);
+    study->add_flag("-y,--yes", arguments->yes, "On several PCs, consent again if this PC's data have changed")
         ->needs(resume);
     study->add_flag("--repeat", arguments->repeat,
                     "Start a new study with the settings, folds and corrections.csv of the study in the folder PATH");

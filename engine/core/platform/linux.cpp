@@ -489,6 +489,11 @@ bool canLimitRetransmissions()
     return true;
 }
 
+void limitTcpSegments(int listener, int bytes)
+{
+    setsockopt(listener, IPPROTO_TCP, TCP_MAXSEG, &bytes, sizeof bytes);
+}
+
 TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor), m_identity(PinnedSocket(descriptor).inode()) {}
 
 bool TcpConnection::exists() const

@@ -53,6 +53,9 @@ void sendDatagram(int descriptor, std::string_view bytes, const std::string& ip,
 
 /// Returns whether a TCP connection can be told when to give up retransmitting. Under Wine it cannot.
 bool canLimitRetransmissions();
+/// Limits the payload of a packet, in both directions, on the TCP connections that \p listener accepts from now on.
+/// Windows has no such option, so there it does nothing.
+void limitTcpSegments(int listener, int bytes);
 
 /// Looks at a TCP connection that ZeroMQ owns, for which ZeroMQ has no calls. ZeroMQ may close the descriptor at any
 /// time, and the system may reuse its number; the object then acts like a default-constructed one and does nothing.

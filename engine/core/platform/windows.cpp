@@ -476,6 +476,8 @@ bool canLimitRetransmissions()
     return result == 0;
 }
 
+void limitTcpSegments(int /*listener*/, int /*bytes*/) {}
+
 TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor)
 {
     if (const auto pinned = pinSocket(descriptor)) {

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -112,6 +113,9 @@ struct ImportSpec {
     std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
     std::string goodClass;             ///< The defect-free class or kNone. If empty, it is proposed from the names.
     std::string corrections;           ///< The path of a list of corrected labels; see datasets::Corrections.
+    /// If not empty, the names of the only images or rows that are read, as if the source had no others. It has no
+    /// scenario key: a study on several PCs sets it to read the samples of a consent from a source that has grown.
+    std::set<std::string> only;
 };
 
 template <>

@@ -244,8 +244,9 @@ try {
         pollRun();
     }
 } catch (const std::exception&) {
-    m_network.setRunState(m_log, NodeState::refused,
-                          errorOfNode(m_network.ownName(), errorOfCurrentException()).message);
+    const Error failure = errorOfCurrentException();
+    m_network.setRunState(m_log, NodeState::refused, sharedFailureText(m_network.ownName(), failure.kind),
+                          failure.message);
 }
 
 void LabRunService::follow(NodeNetwork::CommandLogPtr log)
@@ -413,8 +414,7 @@ void LabRunService::reportEnd(const Summary& summary)
 {
     const std::string name = m_network.ownName();
     if (summary.stoppedBy == StoppedBy::error) {
-        m_network.setRunState(m_log, NodeState::refused,
-                              {GOSSIP_TEXT("%1 has left the run because of an error, which it shows."), {name}});
+        m_network.setRunState(m_log, NodeState::refused, sharedFailureText(name, summary.failure), summary.reason);
         return;
     }
     LocalizedText advice{"", {name}};

@@ -65,14 +65,20 @@ double MemberRole::silenceTimeoutS() const
 
 // --- This node's own state ---
 
-void MemberRole::setRunState(NodeState state, LocalizedText problem)
+void MemberRole::setRunState(NodeState state, LocalizedText problem, LocalizedText ownFailure)
 {
     m_runState = {.state = state, .problem = std::move(problem)};
+    m_ownFailure = std::move(ownFailure);
 }
 
-void MemberRole::setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem)
+void MemberRole::setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem,
+                               LocalizedText ownFailure)
 {
+    if (offer != m_ownStudy) {
+        m_studyNote = {};
+    }
     m_ownStudy = offer;
+    m_ownFailure = std::move(ownFailure);
     m_studyState = {.state = state, .problem = std::move(problem)};
     m_progress.reset();
 }
@@ -99,11 +105,14 @@ NodeMetrics MemberRole::reportedMetrics() const
     NodeMetrics metrics = m_runState;
     if (isInOfferedStudy()) {
         metrics = m_studyState;
+        if (metrics.problem.text.empty()) {
+            metrics.problem = m_studyNote;
+        }
     } else if (m_leaderHeartbeat.offer) {
         metrics = {NodeState::asked};
     }
     // Progress is reported only for loading data and for the download, so outside a preparation it means the latter.
-    if (m_progress && metrics.state != NodeState::running) {
+    if (m_progress && metrics.state != NodeState::running && metrics.state != NodeState::failed) {
         metrics.progress = m_progress;
         if (metrics.state != NodeState::preparing) {
             metrics.state = NodeState::downloading;
@@ -153,6 +162,7 @@ std::vector<ClusterNodeStatus> MemberRole::statusOf(const std::vector<transport:
 
 void MemberRole::fillStatus(NodeStatus& status, double nowS) const
 {
+    status.ownFailure = m_ownFailure;
     if (nowS < m_isDuplicateUntilS) {
         status.problem = {GOSSIP_TEXT("Another PC is connected as %1, probably one that was copied from this one. Join "
                                       "with a code and another name."),

@@ -41,13 +41,15 @@ public:
     [[nodiscard]] bool isNewManifest(std::uint64_t run, const RunManifest& manifest) const;
     /// Replaces commandLog(), and reports that this node is preparing for it.
     void beginRun(std::shared_ptr<CommandLog> log);
-    void setRunState(NodeState state, LocalizedText problem);
+    void setRunState(NodeState state, LocalizedText problem, LocalizedText ownFailure);
     /// Returns the seconds of silence after which a connection counts as lost. A running scenario chooses them.
     [[nodiscard]] double silenceTimeoutS() const;
 
     // --- The leader's study ---
 
-    void setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem);
+    void setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem, LocalizedText ownFailure);
+    /// Sets what this node reports about its study whenever it has no problem.
+    void setStudyNote(LocalizedText note) { m_studyNote = std::move(note); }
     /// Returns true if this node has reported on the study that the leader offers now.
     [[nodiscard]] bool isInOfferedStudy() const;
     /// See Node::setProgress().
@@ -59,7 +61,7 @@ public:
     [[nodiscard]] Heartbeat makeHeartbeat(const Multiplexer::Peers& peers) const;
     /// Returns what the leader has said about \p members. Names that are not among them are left out.
     [[nodiscard]] std::vector<ClusterNodeStatus> statusOf(const std::vector<transport::Member>& members) const;
-    /// Sets the state of the connection and the offer in \p status, whose `self` must be set.
+    /// Sets the state of the connection, the own failure and the offer in \p status, whose `self` must be set.
     void fillStatus(NodeStatus& status, double nowS) const;
 
 private:
@@ -74,6 +76,8 @@ private:
     NodeMetrics m_runState{NodeState::idle};
     StudyOffer m_ownStudy;  ///< The offer that m_studyState is about.
     NodeMetrics m_studyState;
+    LocalizedText m_studyNote;
+    LocalizedText m_ownFailure;  ///< See NodeStatus::ownFailure. It is never sent.
     std::optional<double> m_progress;
 };
 

@@ -90,13 +90,17 @@ std::vector<std::string> NodeStatus::sitesHoldingUp() const
     if (!isLeader || !offer) {
         return {};
     }
-    const bool isWaiting = nodeNamed(nodes, self).metrics.state == NodeState::prepared;
+    const NodeMetrics own = nodeNamed(nodes, self).metrics;
+    const bool isWaiting = own.state == NodeState::prepared;
     std::vector<std::string> names;
     for (const transport::Member& site : offer->sitesWithout(leftOut)) {
         const ClusterNodeStatus node = nodeNamed(nodes, site.name);
         // A site has finished without the leader if that was killed at the very end.
         const bool hasFinishedAlone = isWaiting && node.metrics.state == NodeState::ended;
-        if (node.metrics.state == NodeState::absent || node.keepsDroppingOut() || hasFinishedAlone) {
+        // An error that the leader has too is the leader's own, or one of all sites.
+        const bool hasOwnError =
+            node.metrics.state == NodeState::failed && node.metrics.problem.str() != own.problem.str();
+        if (node.metrics.state == NodeState::absent || node.keepsDroppingOut() || hasFinishedAlone || hasOwnError) {
             names.push_back(site.name);
         }
     }
@@ -195,6 +199,7 @@ NodeStatus Node::status() const
 {
     NodeStatus status = m_parts->network.status();
     status.approvedFolder = m_parts->consent.approvedFolder(status);
+    status.isAskedAgain = m_parts->consent.isAskedAgain();
     // A site that was left out before it had answered is no longer asked.
     if (status.approvedFolder.empty() && std::ranges::count(status.leftOut, status.self) > 0) {
         status.offer.reset();
@@ -258,6 +263,17 @@ void Node::setProgress(std::optional<double> share)
     m_parts->network.setProgress(share);
 }
 
+void Node::setDataFailure(const StudyOffer& offer, const std::optional<Error>& failure)
+{
+    remote::NodeNetwork& network = m_parts->network;
+    if (failure) {
+        network.setStudyState(offer, NodeState::failed, sharedFailureText(network.ownName(), FailureKind::data),
+                              failure->message);
+    } else {
+        network.setStudyState(offer, NodeState::asked);
+    }
+}
+
 Result<Study> Node::takePart(const Consent& consent, const StudyOptions& options)
 {
     return m_parts->consent.takePart(consent, options);
@@ -266,6 +282,16 @@ Result<Study> Node::takePart(const Consent& consent, const StudyOptions& options
 Result<Study> Node::resumeStudy(const StudyOptions& options)
 {
     return m_parts->consent.resume(options);
+}
+
+void Node::tryAgain()
+{
+    m_parts->consent.tryAgain();
+}
+
+void Node::consentAgain()
+{
+    m_parts->consent.consentAgain();
 }
 
 bool Node::hasUnfinishedStudy() const

@@ -79,6 +79,11 @@ struct NodeStatus {
     /// The folder of the unfinished study that this PC has consented to, or empty. On a member it is set only while
     /// that study is `offer`, and the user need not be asked again. Pass it to Node::resumeStudy().
     std::string approvedFolder;
+    /// The error that has ended this PC's part in a run, or that holds up its part in a study. It may have paths and
+    /// values, so the other PCs learn only its kind.
+    LocalizedText ownFailure;
+    /// True while samples of this PC's consent are gone or changed, which `ownFailure` says; see Node::consentAgain().
+    bool isAskedAgain = false;
 
     [[nodiscard]] std::vector<std::string> connectedNames() const;  ///< The leader comes first.
     /// Returns the sites that hold up this leader's study, so that Node::goOnWithout() should be offered for them.
@@ -150,17 +155,26 @@ public:
     /// Tells the other PCs how far this one is with downloading the pretrained model or, within a study, with
     /// loading its data. Nullopt says that it is done.
     void setProgress(std::optional<double> share);
+    /// Tells the other PCs that this one cannot answer \p offer, because \p failure keeps it from reading its data.
+    /// Nullopt says that it can again.
+    void setDataFailure(const StudyOffer& offer, const std::optional<Error>& failure);
     /// Like runStudy(), with this PC as one site. It blocks until the study is complete, and waits for PCs that have
-    /// dropped out; see goOnWithout(). It fails if a site declines or cannot go on, or if the leader stops. Every site
-    /// gets the same result, with only its own scores, images and models.
+    /// dropped out or have an error; see goOnWithout(). After an error of its own, this PC keeps trying. It fails if a
+    /// site declines, if the sites' data make no study, or if the leader stops. The study uses only the samples that
+    /// this PC has now. Every site gets the same result, with only its own scores, images and models.
     /// \param options  Of the scenario, only the name and `dataset` are used, and they stay on this PC. The offer
     ///                 replaces the false-alarm rate. `load` is called several times, at first without a backbone.
     Result<Study> takePart(const Consent& consent, const StudyOptions& options);
     /// Like takePart(), for the study in `options.folder` after this PC or the leader has stopped.
     Result<Study> resumeStudy(const StudyOptions& options);
+    /// Makes this PC begin its running study's attempt again now, instead of at the next regular time after an error.
+    /// On the leader, the sites that have an error follow. No finished training is lost.
+    void tryAgain();
+    /// While NodeStatus::isAskedAgain, extends the consent to the data as they are now. All sites train again.
+    void consentAgain();
     /// Returns true while this PC's consent to a study holds, even if the leader is away.
     [[nodiscard]] bool hasUnfinishedStudy() const;
-    /// For a member: answers the offer with no, or withdraws the consent. The study ends for all.
+    /// Answers the offer with no, or withdraws the consent. The study ends for all.
     void decline();
 
 private:

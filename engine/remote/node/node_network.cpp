@@ -305,11 +305,12 @@ NodeNetwork::CommandLogPtr NodeNetwork::commandLog() const
     return m_member.commandLog();
 }
 
-void NodeNetwork::setRunState(const CommandLogPtr& about, NodeState state, LocalizedText problem)
+void NodeNetwork::setRunState(const CommandLogPtr& about, NodeState state, LocalizedText problem,
+                              LocalizedText ownFailure)
 {
     const Lock lock(m_mutex);
     if (about == m_member.commandLog()) {
-        m_member.setRunState(state, std::move(problem));
+        m_member.setRunState(state, std::move(problem), std::move(ownFailure));
         requestHeartbeats();
     }
 }
@@ -347,11 +348,18 @@ LeaderHeartbeat NodeNetwork::leaderHeartbeat() const
     return m_isLeader ? m_leader.announcedStudy() : m_member.leaderHeartbeat();
 }
 
-void NodeNetwork::setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem)
+void NodeNetwork::setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem,
+                                LocalizedText ownFailure)
 {
     const Lock lock(m_mutex);
-    m_member.setStudyState(offer, state, std::move(problem));
+    m_member.setStudyState(offer, state, std::move(problem), std::move(ownFailure));
     requestHeartbeats();
+}
+
+void NodeNetwork::setStudyNote(LocalizedText note)
+{
+    const Lock lock(m_mutex);
+    m_member.setStudyNote(std::move(note));
 }
 
 void NodeNetwork::setProgress(std::optional<double> share)

@@ -28,7 +28,7 @@ public:
     NodeNetwork(std::unique_ptr<transport::EncryptedMesh> mesh, AuditLog& audit);
     ~NodeNetwork();
 
-    /// Sets every field except NodeStatus::approvedFolder.
+    /// Sets every field except NodeStatus::approvedFolder and NodeStatus::isAskedAgain.
     [[nodiscard]] NodeStatus status() const;
     [[nodiscard]] std::vector<transport::Member> members() const;
     [[nodiscard]] std::string ownName() const;
@@ -39,7 +39,9 @@ public:
     /// Returns the run or proposal that the leader has sent last, or null.
     [[nodiscard]] CommandLogPtr commandLog() const;
     /// Reports on \p about, unless that is no longer the leader's run.
-    void setRunState(const CommandLogPtr& about, NodeState state, LocalizedText problem = {});
+    /// \param problem  Is sent to the other nodes, whereas \p ownFailure stays here. That holds for a study too.
+    void setRunState(const CommandLogPtr& about, NodeState state, LocalizedText problem = {},
+                     LocalizedText ownFailure = {});
     /// Creates a session that receives the messages of its run, and abandons the previous one of its kind.
     /// \param members  It talks only to these, even if others join later.
     std::shared_ptr<DistributedSession> createSession(SessionKind kind, const CommandLogPtr& log,
@@ -52,7 +54,9 @@ public:
     /// Returns what the leader has said last about its study.
     [[nodiscard]] LeaderHeartbeat leaderHeartbeat() const;
     /// Reports on \p offer, for as long as it is the leader's.
-    void setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem = {});
+    void setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem = {},
+                       LocalizedText ownFailure = {});
+    void setStudyNote(LocalizedText note);          ///< See MemberRole::setStudyNote().
     void setProgress(std::optional<double> share);  ///< See Node::setProgress().
     [[nodiscard]] StudyExchange& studyExchange() { return m_studyExchange; }
 

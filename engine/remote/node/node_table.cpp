@@ -24,10 +24,11 @@ bool mayStillLink(const NodeTable::Entry& a, const NodeTable::Entry& b, double n
 }
 
 /// Returns what to do about a member that is not connected. In the text, %1 is its name.
-const char* absenceAdvice(bool hasOtherVersion, bool isLeaderAlone)
+const char* absenceAdvice(const ClusterNodeStatus& node, bool isLeaderAlone)
 {
-    if (hasOtherVersion) {
-        return GOSSIP_TEXT("%1 has another version of Gossip Lab. Install the same version on all PCs.");
+    if (node.keepsDroppingOut()) {
+        return GOSSIP_TEXT("%1 connects, but keeps losing its connection. Unless it is being restarted, its link is "
+                           "unstable, or a VPN drops large packets. In that case, lower the MTU on %1.");
     }
     if (isLeaderAlone) {  // The fault is then probably the leader's own.
         return GOSSIP_TEXT("Check that Gossip Lab is open on %1, and the network cable or Wi-Fi there and on "
@@ -37,23 +38,14 @@ const char* absenceAdvice(bool hasOtherVersion, bool isLeaderAlone)
                        "returns by itself.");
 }
 
-NodeMetrics metricsWithoutConnection(const transport::Member& member, const NodeTable::PendingKeys& pending,
-                                     bool isLeaderAlone)
-{
-    if (pending.greeted.contains(member.key)) {
-        return {NodeState::connecting};
-    }
-    const char* advice = absenceAdvice(pending.incompatible.contains(member.key), isLeaderAlone);
-    return {.state = NodeState::absent, .problem = {advice, {member.name}}};
-}
-
 /// The \p sites of a study stay abreast, so none trains while one is away.
 void markWaitingSites(const std::vector<transport::Member>& sites, std::vector<ClusterNodeStatus>& nodes)
 {
-    const auto isConnected = [&nodes](const transport::Member& site) {
-        return nodeNamed(nodes, site.name).isConnected();
+    const auto isPresent = [&nodes](const transport::Member& site) {
+        const ClusterNodeStatus node = nodeNamed(nodes, site.name);
+        return node.isConnected() && node.metrics.state != NodeState::failed;
     };
-    if (std::ranges::all_of(sites, isConnected)) {
+    if (std::ranges::all_of(sites, isPresent)) {
         return;
     }
     for (ClusterNodeStatus& node : nodes) {
@@ -67,6 +59,7 @@ void markWaitingSites(const std::vector<transport::Member>& sites, std::vector<C
 
 void NodeTable::follow(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS)
 {
+    m_beganS = std::min(m_beganS, nowS);
     const auto isGone = [&peers](const auto& each) { return !peers.contains(each.second.peer.process); };
     for (const auto& each : m_byName) {
         if (isGone(each)) {
@@ -83,6 +76,7 @@ void NodeTable::follow(const std::map<ProcessId, transport::PeerInfo>& peers, do
         entry.peer = peer;
         if (isNew) {
             entry.connectedS = nowS;
+            m_seenKeys.insert(peer.key);
         }
     }
 }
@@ -108,6 +102,26 @@ bool NodeTable::areLinksKnown(double nowS) const
     return true;
 }
 
+NodeMetrics NodeTable::metricsWithoutConnection(const ClusterNodeStatus& node, const std::string& key,
+                                                const PendingKeys& pending, double nowS) const
+{
+    // A member needs about a dozen round trips to return, and may first have to give up an attempt of its own.
+    constexpr double kReturnS = 10.0;
+    if (pending.greeted.contains(key)) {
+        return {NodeState::connecting};
+    }
+    if (pending.incompatible.contains(key)) {
+        return {.state = NodeState::absent,
+                .problem = {GOSSIP_TEXT("%1 has another version of Gossip Lab. Install the same version on all PCs."),
+                            {node.name}}};
+    }
+    if (!m_seenKeys.contains(key) && nowS - m_beganS < kReturnS) {
+        return {NodeState::awaited};
+    }
+    const bool isLeaderAlone = m_byName.size() < 2;
+    return {.state = NodeState::absent, .problem = {absenceAdvice(node, isLeaderAlone), {node.name}}};
+}
+
 std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::Member>& members,
                                                    const LeaderHeartbeat& study, const PendingKeys& pending,
                                                    double nowS) const
@@ -122,7 +136,7 @@ std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::
         const bool isLeftOut = std::ranges::count(study.leftOut, member.name) > 0;
         const auto found = m_byName.find(member.name);
         if (found == m_byName.end()) {
-            node.metrics = metricsWithoutConnection(member, pending, /*isLeaderAlone=*/m_byName.size() < 2);
+            node.metrics = metricsWithoutConnection(node, member.key, pending, nowS);
             if (isLeftOut) {
                 node.metrics.problem = {GOSSIP_TEXT("The study goes on without %1 and its data."), {member.name}};
             }
@@ -138,7 +152,7 @@ std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::
         // The heartbeat predates the offer. SiteConsent would take its `refused` from an earlier run or study for a
         // refusal of this study, and end it.
         if (isSite && entry.heartbeat.study != study.offer->id) {
-            node.metrics = {NodeState::asked};
+            node.metrics = {NodeState::idle};
         }
         for (const auto& [name, other] : m_byName) {
             if (lacksLink(entry, other) && !mayStillLink(entry, other, nowS)) {

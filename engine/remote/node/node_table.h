@@ -3,6 +3,7 @@
 
 #include "engine/remote/session/wire_messages.h"
 
+#include <limits>
 #include <set>
 
 namespace gossip::remote {
@@ -34,13 +35,18 @@ public:
     /// Returns false while a PC that has just connected may still be opening links.
     [[nodiscard]] bool areLinksKnown(double nowS) const;
     /// Returns the status of each of \p members, whether it is connected or not.
-    /// \param study  Its sites count as asked until they report on it.
+    /// \param study  Its sites count as idle until they report on it.
     [[nodiscard]] std::vector<ClusterNodeStatus> statusOf(const std::vector<transport::Member>& members,
                                                           const LeaderHeartbeat& study, const PendingKeys& pending,
                                                           double nowS) const;
     void forgetDropouts() { m_dropouts.clear(); }  ///< See ClusterNodeStatus::dropouts.
 
 private:
+    [[nodiscard]] NodeMetrics metricsWithoutConnection(const ClusterNodeStatus& node, const std::string& key,
+                                                       const PendingKeys& pending, double nowS) const;
+
+    double m_beganS = std::numeric_limits<double>::infinity();  ///< The time of the first follow().
+    std::set<std::string> m_seenKeys;                           ///< Of the nodes that have been connected since then.
     std::map<std::string, Entry> m_byName;
     std::map<std::string, std::uint32_t> m_dropouts;  ///< By name.
 };

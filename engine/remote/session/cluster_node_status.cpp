@@ -15,7 +15,7 @@ namespace gossip {
 template <>
 struct EnumNames<NodeState> {
     using enum NodeState;
-    static constexpr std::array<std::pair<NodeState, const char*>, 10> kAll{{{idle, "idle"},
+    static constexpr std::array<std::pair<NodeState, const char*>, 12> kAll{{{idle, "idle"},
                                                                              {downloading, "downloading"},
                                                                              {asked, "asked"},
                                                                              {preparing, "preparing"},
@@ -23,7 +23,9 @@ struct EnumNames<NodeState> {
                                                                              {running, "running"},
                                                                              {ended, "ended"},
                                                                              {refused, "refused"},
+                                                                             {failed, "failed"},
                                                                              {connecting, "connecting"},
+                                                                             {awaited, "awaited"},
                                                                              {absent, "absent"}}};
 };
 
@@ -45,8 +47,12 @@ LocalizedText ClusterNodeStatus::stateText() const
         return {GOSSIP_TEXT("Is training"), {}};
     case NodeState::refused:
         return {GOSSIP_TEXT("Does not take part"), {}};
+    case NodeState::failed:
+        return {GOSSIP_TEXT("Has an error, and tries again by itself"), {}};
     case NodeState::connecting:
         return {GOSSIP_TEXT("Is connecting"), {}};
+    case NodeState::awaited:
+        return {GOSSIP_TEXT("Has not reconnected yet"), {}};
     case NodeState::absent:
         return {GOSSIP_TEXT("Is not connected"), {}};
     }
@@ -68,6 +74,26 @@ LocalizedText ClusterNodeStatus::detailText() const
                 {std::to_string(unreachable.size())}};
     }
     return {GOSSIP_TEXT("Has no direct link to %1. Gossip still works."), {formatNameList(unreachable)}};
+}
+
+LocalizedText sharedFailureText(const std::string& name, FailureKind kind)
+{
+    switch (kind) {
+    case FailureKind::diskFull:
+        return {GOSSIP_TEXT("The disk of %1 is full."), {name}};
+    case FailureKind::folder:
+        return {GOSSIP_TEXT("%1 cannot write its files."), {name}};
+    case FailureKind::data:
+        return {GOSSIP_TEXT("%1 cannot read its data."), {name}};
+    case FailureKind::memory:
+        return {GOSSIP_TEXT("%1 does not have enough memory."), {name}};
+    case FailureKind::other:
+    case FailureKind::diverged:
+    case FailureKind::alreadyFinished:
+    case FailureKind::rule:
+        break;
+    }
+    return {GOSSIP_TEXT("%1 has an error, which its own screen shows."), {name}};
 }
 
 ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const std::string& name)

@@ -21,7 +21,9 @@ enum class NodeState : std::uint8_t {
     running,
     ended,
     refused,     ///< It takes no part in the current run or study; see NodeMetrics::problem.
+    failed,      ///< An error keeps it from its part in the study. Its consent holds, and it keeps trying.
     connecting,  ///< It has reached the leader, and its connection is not complete yet.
+    awaited,     ///< The leader has only just started, and the node has not had the time to connect.
     absent       ///< It is not connected to the leader.
 };
 
@@ -60,6 +62,10 @@ struct ClusterNodeStatus {
     /// Returns the node's problem with its remedy, or else a note on its dropouts or missing links. It may be empty.
     [[nodiscard]] LocalizedText detailText() const;
 };
+
+/// Returns what the other nodes learn about an error at the node \p name. The error's own text may have paths and
+/// values, so it stays there; see NodeStatus::ownFailure.
+LocalizedText sharedFailureText(const std::string& name, FailureKind kind);
 
 /// Returns the node \p name among \p nodes. If there is none, the result has the state `absent`.
 ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const std::string& name);

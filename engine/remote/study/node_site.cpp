@@ -161,12 +161,13 @@ struct NodeSite::GossipRun {
     ~GossipRun() { session->abandon(); }
 };
 
-NodeSite::NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, const LeaderHeartbeat& announced,
-                   const StudyOptions& options)
+NodeSite::NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, const Scenario& own,
+                   const LeaderHeartbeat& announced, const StudyOptions& options)
     : Sites(options),
       m_network(network),
       m_audit(audit),
       m_consent(consent),
+      m_own(own),
       m_sites(consent.offer.sitesWithout(announced.leftOut)),
       m_share{announced.attempt, transport::randomId()}
 {}
@@ -232,8 +233,7 @@ Result<std::vector<Share>> NodeSite::gather(const char* what, const Share& own)
 Result<StudyData> NodeSite::open(Scenario& scenario)
 {
     const StudyOffer& offer = m_consent.offer;
-    m_network.setStudyState(offer, NodeState::preparing);
-    Scenario own = withDataOnly(studyScenario(scenario));
+    Scenario own = m_own;
     GOSSIP_TRY_ASSIGN(const std::vector<SiteOutline> outlines, gatherOutlines(own));
     StudyOffer ofRemaining = offer;
     ofRemaining.members = m_sites;
@@ -433,10 +433,10 @@ Result<TrainedModel> NodeSite::awaitOwnModel(Run& run)
         return study::stoppedError();
     }
     if (own.state == WorkerState::diverged) {
-        return shareFailure(study::divergedError());
+        return shareFailure({study::divergedError().message, FailureKind::diverged});
     }
     if (run.hasEnded() && run.wait().stoppedBy == StoppedBy::error) {
-        return Error{run.wait().reason};
+        return Error{run.wait().reason, run.wait().failure};
     }
     return run.trainedModel({int(m_self)});
 }

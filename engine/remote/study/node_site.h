@@ -15,10 +15,11 @@ namespace gossip::remote {
 class NodeSite final : public study::Sites {
 public:
     /// All references must outlive this object.
+    /// \param own  Names this site's data, as in its consent. The scenario of an earlier attempt is not used.
     /// \param announced  Gives the attempt and the sites that are left out, of which this must not be one.
     /// \param options  Its `shouldContinue` must return false once the attempt is over.
-    NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, const LeaderHeartbeat& announced,
-             const StudyOptions& options);
+    NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, const Scenario& own,
+             const LeaderHeartbeat& announced, const StudyOptions& options);
 
     Result<StudyData> open(Scenario& scenario) override;
     Result<void> prepare(Study& study) override;
@@ -54,6 +55,7 @@ private:
     NodeNetwork& m_network;
     AuditLog& m_audit;
     const Consent& m_consent;
+    const Scenario& m_own;
     const std::vector<transport::Member> m_sites;  ///< Those that take part in this attempt.
     const std::string m_name = m_network.ownName();
     const std::size_t m_self =

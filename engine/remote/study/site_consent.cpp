@@ -3,11 +3,14 @@
 
 #include "engine/core/platform/files.h"
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/import_spec.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/remote/node/lab_runs.h"
 #include "engine/remote/study/node_site.h"
 #include "engine/scenario/parser.h"
+#include "engine/study/study_training.h"
 
+#include <array>
 #include <filesystem>
 
 namespace gossip::remote {
@@ -19,22 +22,70 @@ LocalizedText declinedText(const std::string& nodeName)
             {nodeName}};
 }
 
+/// Returns true for a file that an attempt writes before study.json, and for the temporary file of a kill meanwhile.
+bool precedesStudy(const std::filesystem::path& path)
+{
+    const std::array<std::string, 6> files{study::kCorrectionsFile,
+                                           study::kEarlierPredictionsFile,
+                                           "/.lock",
+                                           "/prices.json",
+                                           "/scenario.json",
+                                           "/study.json"};
+    const std::filesystem::path name = path.extension() == ".part" ? path.stem().stem() : path.filename();
+    return std::ranges::count(files, "/" + name.string()) > 0;
+}
+
 /// Removes what an attempt has left in \p folder before that became a study, because a new study needs an empty one.
-/// Before it writes study.json, an attempt locks the folder and calls takeOverCorrections(), which leaves these files.
+/// A folder that holds anything else has been put to another use, and is left alone.
 void removeUnlessBegun(const std::string& folder)
 {
-    if (!isStudyFolder(folder)) {
-        std::error_code ignored;
-        for (const std::string file : {study::kCorrectionsFile, study::kEarlierPredictionsFile, "/.lock"}) {
-            std::filesystem::remove(folder + file, ignored);
+    if (isStudyFolder(folder)) {
+        return;
+    }
+    std::error_code ignored;
+    std::vector<std::filesystem::path> files;
+    for (std::filesystem::directory_iterator each(folder, ignored), end; each != end; each.increment(ignored)) {
+        files.push_back(each->path());
+    }
+    if (std::ranges::all_of(files, precedesStudy)) {
+        for (const std::filesystem::path& file : files) {
+            std::filesystem::remove(file, ignored);
         }
     }
 }
 
-/// Returns what the other sites learn about a failure whose reason must stay on this node.
-LocalizedText unexplainedFailureText(const std::string& nodeName)
+/// Returns true if no repair at one site can help: the training has diverged, or the data that the sites have brought
+/// make no study to begin with.
+bool endsStudyForAll(const Error& failure, const std::string& folder)
 {
-    return {GOSSIP_TEXT("%1 cannot go on with the study. Its own screen says why."), {nodeName}};
+    return failure.kind == FailureKind::diverged || (failure.kind == FailureKind::other && !isStudyFolder(folder));
+}
+
+/// Returns the scenario that says how to read this site's data. A study that has begun has its own corrections.
+Scenario ownScenarioOf(const StudyOptions& options)
+{
+    Scenario own = withDataOnly(studyScenario(options.scenario.value()));
+    std::string& corrections = own.dataset.import->corrections;
+    if (!corrections.empty() && isStudyFolder(options.folder)) {
+        corrections = options.folder + study::kCorrectionsFile;
+    }
+    return own;
+}
+
+Error asDataFailure(Error failure)
+{
+    if (failure.kind == FailureKind::other) {
+        failure.kind = FailureKind::data;
+    }
+    return failure;
+}
+
+Error changedSamplesError(const std::string& path)
+{
+    return error(GOSSIP_TEXT("Samples to which this PC has consented are gone from %1, or have changed. Put them back, "
+                             "or consent to the data as they are now. All sites then train again, and may learn about "
+                             "the samples that differ."),
+                 {path}, FailureKind::data);
 }
 
 bool haveAllSitesEnded(const std::vector<transport::Member>& sites, const std::vector<ClusterNodeStatus>& nodes)
@@ -70,11 +121,24 @@ SiteConsent::SiteConsent(NodeNetwork& network, AuditLog& audit, const std::strin
       m_audit(audit),
       m_path(pathIn(nodeFolder)),
       m_approval(readApproval(nodeFolder))
-{}
+{
+    if (m_approval) {  // The leader must not take this PC for one that has not answered.
+        m_network.setStudyState(m_approval->consent.offer, NodeState::idle);
+    }
+}
+
+void SiteConsent::Approval::serialize(Archive& archive)
+{
+    ConsentedSamples list = samples ? *samples : ConsentedSamples();
+    archive(consent.offer, consent.sharesLocalModel, folder, scenario, prices, leftOut, list);
+    if (archive.isLoading() && !list.empty()) {
+        samples = std::make_shared<const ConsentedSamples>(std::move(list));
+    }
+}
 
 std::optional<SiteConsent::Approval> SiteConsent::readApproval(const std::string& nodeFolder)
 {
-    constexpr std::size_t kMaxBytes = 16'000'000;
+    constexpr std::size_t kMaxBytes = 1'000'000'000;
     return fromBytes<Approval>(platform::readFile(pathIn(nodeFolder), kMaxBytes).value_or(""));
 }
 
@@ -130,19 +194,48 @@ Result<SiteConsent::Approval> SiteConsent::approve(const Consent& consent, const
         return error(GOSSIP_TEXT("%1 already exists and was not changed. Move it away, or choose another name."),
                      {options.folder});
     }
-    const Scenario own = withDataOnly(options.scenario.value());
+    Scenario own = withDataOnly(options.scenario.value());
+    makePathsAbsolute(own, ".");
     const Approval approval{consent, absolutePath(options.folder, "."), toJson(own), pricesJson(options.prices)};
-    GOSSIP_TRY(m_audit.write({.sender = consent.offer.members.front().name,
-                              .request = "study",
-                              .outcome = "accepted",
-                              .details = {{"study", std::to_string(consent.offer.id)},
-                                          {"members", auditedMembers(consent.offer.members)},
-                                          {"data", own.dataset.path},
-                                          {"shares_lone_model", consent.sharesLocalModel}}}));
-    GOSSIP_TRY(platform::writeFileAtomically(m_path, toBytes(approval), platform::FileReaders::owner));
+    audit(approval);
     const Lock lock(m_mutex);
+    (void)store(approval);  // A full disk is no refusal. Nothing is sent before recordSamples() has stored it.
     m_approval = approval;
     return approval;
+}
+
+void SiteConsent::audit(const Approval& approval)
+{
+    const StudyOffer& offer = approval.consent.offer;
+    const Result<Scenario> own = parseScenario(approval.scenario);
+    const AuditRecord line{.sender = offer.members.front().name,
+                           .request = "study",
+                           .outcome = "accepted",
+                           .details = {{"study", std::to_string(offer.id)},
+                                       {"members", auditedMembers(offer.members)},
+                                       {"data", own ? own->dataset.path : std::string()},
+                                       {"shares_lone_model", approval.consent.sharesLocalModel}}};
+    if (!m_audit.write(line)) {
+        m_audit.record(line, transport::steadyS());  // This keeps the line, and writes it before anything is sent.
+    }
+}
+
+Result<void> SiteConsent::store(const Approval& approval) const
+{
+    return platform::writeFileAtomically(m_path, toBytes(approval), platform::FileReaders::owner);
+}
+
+void SiteConsent::consentAgain()
+{
+    const Lock lock(m_mutex);
+    if (m_approval && m_isAskedAgain.exchange(false)) {
+        audit(*m_approval);
+        m_approval->samples.reset();
+        m_network.setStudyNote({GOSSIP_TEXT("The data of %1 have changed, and it has consented again. All sites train "
+                                            "again from the start."),
+                                {m_network.ownName()}});
+        m_wantsRetry = true;
+    }
 }
 
 Result<Study> SiteConsent::resume(const StudyOptions& options)
@@ -180,7 +273,7 @@ Result<void> SiteConsent::goOnWithout(const std::string& site)
     }
     if (std::ranges::count(approval.leftOut, site) == 0) {
         approval.leftOut.push_back(site);
-        GOSSIP_TRY(platform::writeFileAtomically(m_path, toBytes(approval), platform::FileReaders::owner));
+        GOSSIP_TRY(store(approval));
         m_approval = approval;
     }
     return {};
@@ -229,16 +322,18 @@ void SiteConsent::forget()
 
 Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& options)
 {
+    constexpr double kFirstRetryS = 3.0;
     const StudyOffer& offer = approval.consent.offer;
     const bool isLeader = m_network.status().isLeader;
+    m_retryDelayS = kFirstRetryS;
     m_network.setStudyState(offer, NodeState::preparing);
     announceSites();
     const Outcome outcome = makeAttempts(approval, options);
+    m_isAskedAgain = false;
     const Ending* ending = std::get_if<Ending>(&outcome);
     if (ending) {
-        // `refused` ends the study for all sites. There is no state for a pause, so a paused site reports `asked`, as
-        // it did before its user first answered, and the others wait for it.
-        m_network.setStudyState(offer, ending->isFinal ? NodeState::refused : NodeState::asked, ending->shared);
+        // `refused` ends the study for all sites. A paused site is ready to go on, and the others wait for it.
+        m_network.setStudyState(offer, ending->isFinal ? NodeState::refused : NodeState::idle, ending->shared);
     } else {
         m_network.setStudyState(offer, NodeState::ended);
     }
@@ -275,15 +370,12 @@ void SiteConsent::withdrawOffer(const StudyOffer& offer, const Ending* ending)
 SiteConsent::Outcome SiteConsent::makeAttempts(const Approval& approval, const StudyOptions& given)
 {
     const StudyOffer& offer = approval.consent.offer;
-    const std::string name = m_network.ownName();
-    if (offer.needsBackbone() && !isBackboneInstalled(kDefaultBackbone)) {
-        return Ending::finalFor(missingBackboneError(name).message);
-    }
     const Result<Scenario> own = parseScenario(approval.scenario);
     const Result<ProductionAssumptions> prices = parsePrices(approval.prices, m_path);
     if (!own || !prices) {
-        return Ending{
-            .error = own ? prices.error() : own.error(), .isFinal = true, .shared = unexplainedFailureText(name)};
+        return Ending{.error = own ? prices.error() : own.error(),
+                      .isFinal = true,
+                      .shared = sharedFailureText(m_network.ownName(), FailureKind::other)};
     }
     StudyOptions options = given;
     options.folder = approval.folder;
@@ -318,28 +410,134 @@ std::optional<SiteConsent::Outcome> SiteConsent::attemptOnce(const Approval& app
             nextCheckS = nowS + kCheckEveryS;
             announceSites();
             const LeaderHeartbeat latest = m_network.leaderHeartbeat();
-            wasInterrupted = findEnding(offer, latest, given) || latest.attempt != announced.attempt;
+            wasInterrupted =
+                findEnding(offer, latest, given) || latest.attempt != announced.attempt || takeRetryRequest(offer);
         }
         return !wasInterrupted;
+    };
+    // The others may have finished and left by then, so only this PC's user can end these tries.
+    options.shouldStoreAgain = [&](const Error& failure) {
+        const auto isWanted = [&] { return given.shouldContinue() && hasApproval(); };
+        waitAfter(offer, failure, {}, [&] { return isWanted() && !takeRetryRequest(offer); });
+        return isWanted();
+    };
+    LocalizedText shared;
+    const Result<Study> study = driveSite(approval, announced, options, shared);
+    if (study) {
+        return *study;
+    }
+    // The user may have stopped since the last check, and that must not count as a failure.
+    if (wasInterrupted || !given.shouldContinue() || !hasApproval()) {
+        return std::nullopt;
+    }
+    if (endsStudyForAll(study.error(), options.folder)) {
+        if (shared.text.empty()) {
+            shared = sharedFailureText(m_network.ownName(), study.error().kind);
+        }
+        return Ending{.error = study.error(), .isFinal = true, .shared = shared};
+    }
+    waitAfter(offer, study.error(), shared, options.shouldContinue);
+    return std::nullopt;
+}
+
+Result<Study> SiteConsent::driveSite(const Approval& approval, const LeaderHeartbeat& announced, StudyOptions options,
+                                     LocalizedText& shared)
+{
+    const StudyOffer& offer = approval.consent.offer;
+    const std::string name = m_network.ownName();
+    m_haveSamplesChanged = false;
+    // After an error, the report stays until this site has something to share. Otherwise it would flicker at every try.
+    if (m_network.status().ownFailure.text.empty()) {
+        m_network.setStudyState(offer, NodeState::preparing);
+    }
+    if (offer.needsBackbone() && !isBackboneInstalled(kDefaultBackbone)) {
+        shared = missingBackboneError(name).message;
+        return Error{shared, FailureKind::data};
+    }
+    const Scenario own = ownScenarioOf(options);
+    options.load = [&, given = options](const Scenario& wanted) -> Result<DatasetPtr> {
+        const Result<DatasetPtr> data = loadConsented(own, wanted, given);
+        if (!data) {
+            return asDataFailure(data.error());
+        }
+        return data;
     };
     if (isStudyFolder(options.folder)) {
         options.scenario.reset();  // The study in the folder resumes.
     }
     removeUnlessBegun(options.folder);
-    NodeSite site(m_network, m_audit, approval.consent, announced, options);
-    const Result<Study> study = drive(site, options);
-    if (study) {
-        return *study;
+    NodeSite site(m_network, m_audit, approval.consent, own, announced, options);
+    Result<Study> study = drive(site, options);
+    shared = site.sharedFailure();
+    if (m_haveSamplesChanged) {
+        shared = {GOSSIP_TEXT("The data of %1 have changed since its consent, so it is asked again."), {name}};
     }
-    // The user may have stopped since the last check, and that must not count as a final failure.
-    if (wasInterrupted || !given.shouldContinue()) {
-        return std::nullopt;
+    return study;
+}
+
+Result<DatasetPtr> SiteConsent::loadConsented(const Scenario& own, const Scenario& wanted, const StudyOptions& given)
+{
+    const std::optional<Approval> approval = currentApproval();
+    if (!approval) {
+        return study::stoppedError();
     }
-    Ending ending{.error = study.error(), .isFinal = true, .shared = site.sharedFailure()};
-    if (ending.shared.text.empty()) {
-        ending.shared = unexplainedFailureText(m_network.ownName());
+    if (!approval->samples) {
+        GOSSIP_TRY_ASSIGN(const DatasetPtr data, given.load(own));
+        GOSSIP_TRY(recordSamples(*data));
+        return loadConsented(own, wanted, given);
     }
-    return ending;
+    GOSSIP_TRY_ASSIGN(const ConsentedData loaded, loadConsentedData(*approval->samples, own, wanted, given.load));
+    m_haveSamplesChanged = !loaded.data;
+    if (m_haveSamplesChanged) {
+        return changedSamplesError(own.dataset.path);
+    }
+    m_isAskedAgain = false;
+    if (loaded.hasGrown) {
+        m_network.setStudyNote(
+            {GOSSIP_TEXT("%1 has new samples, which this study does not use."), {m_network.ownName()}});
+    }
+    return loaded.data;
+}
+
+Result<void> SiteConsent::recordSamples(const Dataset& data)
+{
+    const auto samples = std::make_shared<const ConsentedSamples>(listSamples(data));
+    const Lock lock(m_mutex);
+    if (!m_approval) {
+        return study::stoppedError();
+    }
+    Approval approval = *m_approval;
+    approval.samples = samples;
+    GOSSIP_TRY(store(approval));
+    m_approval = approval;
+    return {};
+}
+
+void SiteConsent::waitAfter(const StudyOffer& offer, const Error& failure, LocalizedText shared,
+                            const std::function<bool()>& shouldWait)
+{
+    // A try may make all sites read their data again, so the tries become rarer.
+    constexpr double kMaxRetryS = 60.0;
+    if (shared.text.empty()) {
+        shared = sharedFailureText(m_network.ownName(), failure.kind);
+    }
+    m_network.setStudyState(offer, NodeState::failed, std::move(shared), failure.message);
+    {
+        // The user may have consented again while this try was still reading the data.
+        const Lock lock(m_mutex);
+        m_isAskedAgain = m_haveSamplesChanged && m_approval && m_approval->samples;
+    }
+    waitUntil(std::not_fn(shouldWait), m_retryDelayS);
+    m_retryDelayS = std::min(2.0 * m_retryDelayS, kMaxRetryS);
+}
+
+bool SiteConsent::takeRetryRequest(const StudyOffer& offer)
+{
+    if (!m_wantsRetry.exchange(false)) {
+        return false;
+    }
+    m_network.setStudyState(offer, NodeState::preparing);
+    return true;
 }
 
 std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& offer, const LeaderHeartbeat& leader,

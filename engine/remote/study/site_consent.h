@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/remote/node/node_network.h"
+#include "engine/remote/study/consented_samples.h"
 
 #include <functional>
 #include <variant>
@@ -9,7 +10,8 @@
 namespace gossip::remote {
 
 /// A PC's consent to one study, which is kept in a file so that it outlives the process. While it holds, this class
-/// takes the PC through attempts at that study until one is complete. The public functions implement those of Node.
+/// takes the PC through attempts at that study until one is complete. An error on this PC ends only the attempt:
+/// the others wait as for a PC that is away, and this one keeps trying. The public functions implement those of Node.
 /// Threading: thread-safe. Only one study runs at a time.
 class SiteConsent {
 public:
@@ -22,8 +24,11 @@ public:
     /// See NodeStatus::approvedFolder.
     [[nodiscard]] std::string approvedFolder(const NodeStatus& status) const;
     [[nodiscard]] bool hasApproval() const;
+    [[nodiscard]] bool isAskedAgain() const { return m_isAskedAgain; }
     Result<Study> takePart(const Consent& consent, const StudyOptions& options);
     Result<Study> resume(const StudyOptions& options);
+    void tryAgain() { m_wantsRetry = true; }
+    void consentAgain();
     void decline();
     Result<void> goOnWithout(const std::string& site);
 
@@ -35,11 +40,10 @@ private:
         std::string scenario;                   ///< As JSON, for as long as the folder has none.
         std::string prices;                     ///< Likewise.
         std::vector<std::string> leftOut = {};  ///< Only on the leader; see goOnWithout().
+        /// Null until the data have been read for the first time since the latest consent.
+        std::shared_ptr<const ConsentedSamples> samples = {};
 
-        void serialize(Archive& archive)
-        {
-            archive(consent.offer, consent.sharesLocalModel, folder, scenario, prices, leftOut);
-        }
+        void serialize(Archive& archive);
     };
     /// Why a study does not go on.
     struct Ending {
@@ -57,13 +61,28 @@ private:
     Result<Study> unlessBusy(const std::function<Result<Study>()>& work);
     /// Records the consent in the audit log and in the file, in place of an earlier one.
     Result<Approval> approve(const Consent& consent, const StudyOptions& options);
+    void audit(const Approval& approval);
+    [[nodiscard]] Result<void> store(const Approval& approval) const;
     Result<Study> run(const Approval& approval, const StudyOptions& options);
     /// Begins again whenever the leader announces a new attempt, until the study is complete or has to end.
     Outcome makeAttempts(const Approval& approval, const StudyOptions& given);
-    /// Returns nullopt if the attempt was interrupted, by a new attempt or by something that findEnding() reports. Any
-    /// other failure is a final ending.
+    /// Returns nullopt if the attempt was interrupted, by a new attempt or by something that findEnding() reports, or
+    /// if it has failed and the time has come to try again.
     std::optional<Outcome> attemptOnce(const Approval& approval, const LeaderHeartbeat& announced,
                                        const StudyOptions& given);
+    /// Makes one attempt, and sets \p shared to the reason of its failure if the other sites may know that.
+    Result<Study> driveSite(const Approval& approval, const LeaderHeartbeat& announced, StudyOptions options,
+                            LocalizedText& shared);
+    /// Loads the samples of the consent, and fails if they have changed. Its first call records which those are.
+    /// \param own  See NodeSite.
+    Result<DatasetPtr> loadConsented(const Scenario& own, const Scenario& wanted, const StudyOptions& given);
+    Result<void> recordSamples(const Dataset& data);
+    /// Reports \p failure, and blocks until it is time to try again or \p shouldWait returns false.
+    /// \param shared  What the other sites learn. If it is empty, that is the kind of the failure.
+    void waitAfter(const StudyOffer& offer, const Error& failure, LocalizedText shared,
+                   const std::function<bool()>& shouldWait);
+    /// Returns true once after each tryAgain().
+    bool takeRetryRequest(const StudyOffer& offer);
     /// On the leader, announces the study, and again whenever a site has been left out or removed.
     void announceSites();
     /// Returns why the study cannot go on now, or nullopt if it can.
@@ -78,6 +97,10 @@ private:
     AuditLog& m_audit;
     const std::string m_path;
     std::atomic<bool> m_isRunning = false;
+    std::atomic<bool> m_wantsRetry = false;
+    double m_retryDelayS = 0.0;         ///< Only the thread of the running study uses it, and m_haveSamplesChanged.
+    bool m_haveSamplesChanged = false;  ///< What the latest loadConsented() has found.
+    std::atomic<bool> m_isAskedAgain = false;
     mutable Mutex m_mutex;
     std::optional<Approval> m_approval GOSSIP_GUARDED_BY(m_mutex);
 };

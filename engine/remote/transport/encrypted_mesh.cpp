@@ -11,6 +11,9 @@ namespace gossip::transport {
 namespace {
 
 constexpr const char* kWakeEndpoint = "inproc://bell";
+/// Some tunnels drop large packets without telling the sender, so that a connection greets but never delivers a model.
+/// With its headers, this payload fills the 1,280 bytes that every link must carry for IPv6.
+constexpr int kMaxSegmentBytes = 1220;
 
 }  // namespace
 
@@ -327,7 +330,9 @@ void EncryptedMesh::adoptMemberList(const Connection& toLeader, const MemberList
 void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
 {
     const bool isListener = &socket == &m_listener;
-    if (isListener) {
+    if (event.kind == ZMQ_EVENT_LISTENING) {
+        platform::limitTcpSegments(event.value, kMaxSegmentBytes);
+    } else if (isListener) {
         m_accepted.recordEvent(event);
     } else if (event.kind == ZMQ_EVENT_CONNECTED) {
         m_connections.outgoing(socket).tcp = platform::TcpConnection(event.value);

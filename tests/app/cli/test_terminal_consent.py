@@ -65,6 +65,26 @@ class Consent(unittest.TestCase):
         self.assertIsNone(self.member.process.poll())
         self.assertFalse((self.member.folder / "runs").exists())
 
+    def test_a_site_whose_rows_have_changed_is_asked_again_and_its_refusal_ends_the_study(self):
+        self.leader.answer(1)
+        consent = self.leader.folder / "gossiplab/pcs/consent"
+        self.member.expect("Your risk.*Number: ")
+        audit = self.leader.folder / "gossiplab/pcs/audit.jsonl"
+        deadline = time.monotonic() + 120
+        while "classes and columns" not in audit.read_text():  # The leader has then read its rows.
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.05)
+        table = self.leader.folder / "parts.csv"
+        table.write_text(table.read_text().replace("NG", "OK", 1))
+        os.write(self.member.screen, b"1\n")
+        self.leader.expect("are gone from .*parts.csv.*Do you take part with the changed data.*Number: ")
+        self.member.expect("The data of Osaka have changed")
+        self.assertTrue(consent.exists())
+        os.write(self.leader.screen, b"3\n")
+        self.member.expect("Osaka has declined")
+        self.assertEqual(self.leader.process.wait(60), 1)
+        self.assertFalse(consent.exists())
+
     def test_one_ctrl_c_ends_an_open_question(self):
         self.leader.expect("Number: ")
         self.leader.process.send_signal(signal.SIGINT)

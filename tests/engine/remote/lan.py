@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Simulates PCs as network namespaces on a user-space switch, or on the loopback if namespaces are not permitted."""
 import collections
+import contextlib
 import csv
 import fcntl
 import heapq
@@ -28,10 +29,10 @@ needs_lines = unittest.skipUnless(HAS_NAMESPACES, "no right to make network name
 
 
 def enter_own_network():
-    """Restarts the script with the right to create network namespaces, if the system allows that."""
-    trial = "unshare -rn sh -c 'ip tuntap add mode tap && nsenter -t $$ -n true'"
+    """Restarts the script with the right to create network namespaces and to mount disks, if the system allows that."""
+    trial = "unshare -rnm sh -c 'ip tuntap add mode tap && nsenter -t $$ -n true'"
     if not HAS_NAMESPACES and subprocess.run(trial, shell=True, capture_output=True).returncode == 0:
-        os.execvpe("unshare", ["unshare", "-rn", sys.executable, "-B", *sys.argv], {**os.environ, "GOSSIP_OWN_NETWORK": "1"})
+        os.execvpe("unshare", ["unshare", "-rnm", sys.executable, "-B", *sys.argv], {**os.environ, "GOSSIP_OWN_NETWORK": "1"})
 
 
 def main():
@@ -66,6 +67,7 @@ class Switch(threading.Thread):
     def __init__(self):
         super().__init__(daemon=True)
         self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
+        self.mtu = 1500  # Larger packets vanish, as in a tunnel that does not tell the sender.
         self.cuts = set()  # (from, to)
         self.observers = set()  # The PCs whose packets are neither delayed nor dropped.
         self.firewalls = {}  # The protocols in which each PC receives only answers.
@@ -166,7 +168,7 @@ class Switch(threading.Thread):
                 if self.capture is not None:
                     self.capture.append(packet)
                 packet = self.sent(packet, names[tap])
-                if not packet:
+                if not packet or len(packet) - 14 > self.mtu:
                     continue
                 is_unicast = packet[0] == 2 and packet[5] in ports
                 receivers = [ports[packet[5]]] if is_unicast else ports.values()
@@ -204,6 +206,7 @@ class Cluster:
         self.names, self.leader = list(names), names[0]
         self.switch = Switch() if lines else None
         self.environments = {}  # What differs for some PCs.
+        self.disks = []  # The mount points of small_disk().
         self.processes, self.marks, self.code = {}, {}, None
         if lines:
             self.switch.start()
@@ -227,12 +230,28 @@ class Cluster:
             print(f"--- {log.name}\n{log.read_text()[-6000:]}")
         if self.switch:
             self.switch.close()
+        for disk in self.disks:
+            subprocess.run(["umount", "--lazy", disk], check=True)
         self.temporary.cleanup()
         assert failure or not has_failed, f"exit codes {codes}"
 
     def home(self, pc):
         (self.folder / pc).mkdir(exist_ok=True)
         return self.folder / pc
+
+    def small_disk(self, pc):
+        """Puts the PC's folder, which must still be empty, on a disk of its own."""
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8m", "disk", self.home(pc)], check=True)
+        self.disks.append(self.home(pc))
+
+    def fill_disk(self, pc):
+        assert self.home(pc) in self.disks
+        with contextlib.suppress(OSError), open(self.home(pc) / "filler", "ab", buffering=0) as filler:
+            while True:
+                filler.write(bytes(1 << 20))
+
+    def free_disk(self, pc):
+        (self.home(pc) / "filler").unlink()
 
     def state(self, pc):
         return self.home(pc) / "gossiplab/pcs"

@@ -345,7 +345,7 @@ class Troubles(unittest.TestCase):
             c.says("C", "gossiplab-cli: .*pretrained model.*Download")
             c.says("A", "C does not have the pretrained model. Download")
             c.took("a site without the pretrained model is named")
-            c.ends("A", 1)
+            c.says("A", "To go on without C,")
             self.assertEqual([path for site in "AB" for path in c.home(site).glob("cache/**/*features*")], [])
 
 

@@ -29,8 +29,38 @@ def is_running(c, pc):
     return pc in c.processes and c.processes[pc].poll() is None
 
 
-def resume(c):
-    c.launch("A", "study", "study", "--resume", "--quiet", *c.listening())
+def resume(c, *options):
+    c.launch("A", "study", "study", "--resume", "--quiet", *options, *c.listening())
+
+
+def start_again(c, pc):
+    """Starts a PC that consents to whatever it is asked."""
+    if pc == "A":
+        resume(c, "--yes")
+    else:
+        c.join(pc, "--data=canary.csv", "--yes", "--quiet", code="")
+
+
+def move_table(c, pc, away):
+    places = c.home(pc) / "canary.csv", c.home(pc) / "unmounted"
+    os.rename(*(places if away else reversed(places)))
+
+
+def append_row(c, pc):
+    """The row has a new category, which the columns that the sites have agreed on cannot hold."""
+    table = c.home(pc) / "canary.csv"
+    lines = table.read_text().split("\n")
+    table.write_text("\n".join([*lines, f"50.{len(lines)},700.5,m9,OK" + ",train" * lines[0].endswith("split")]))
+
+
+def change_row(c, pc):
+    table = c.home(pc) / "canary.csv"
+    header, first, *others = table.read_text().split("\n")
+    table.write_text("\n".join([header, first.replace(".", ".1", 1), *others]))
+
+
+def consents(c, site):
+    return [line["outcome"] for line in audit(c, site) if line["request"] == "study"]
 
 
 def follow_advice(c, lost):
@@ -105,14 +135,48 @@ class BadLinks(unittest.TestCase):
             sent, received = (sum(int(row["sent"]) for row in c.table("A", "exchanges") if row[end] == "0") for end in ("from", "to"))
             self.assertAlmostEqual(sent / received, 1, delta=0.25)
 
+    @needs_lines
+    def test_a_tunnel_that_drops_large_packets_does_no_harm(self):
+        with Cluster("ABC", lines=True) as c:
+            c.switch.mtu, c.switch.capture = 1280, []
+            write_tables(c, has_test_set=True)
+            begin_study(c)
+            study_results(c)
+            self.assertTrue(1200 < max(map(len, c.switch.capture)) - 14 <= 1280)
+
+    @needs_lines
+    def test_a_tunnel_that_drops_even_smaller_packets_is_named(self):
+        with Cluster("AB", lines=True) as c:
+            c.switch.mtu = 576
+            write_tables(c, has_test_set=True)
+            begin_study(c)
+            c.says("A", "drops large packets.*lower the MTU on B", 120)
+            c.switch.ip("B", "link set lan0 mtu 576")
+            study_results(c)
+
+    @needs_lines
+    def test_a_restarted_leader_blames_only_the_site_that_is_gone(self):
+        with Cluster("ABC", lines=True) as c:
+            c.switch.delay = 0.12
+            begin_short_study(c)
+            c.kill("C")
+            c.kill("A")
+            resume(c)
+            follow_advice(c, "C")
+            study_results(c, "AB")
+            c.marks.clear()
+            restarts = c.log("A").split("Address:", 2)[2].split("The study went on")[0]
+            self.assertNotRegex(restarts, "B: (Is not|Has not)|open on B|without B")
+
+
+def begin_short_study(c):
+    """Returns during the only gossip training of a study."""
+    write_tables(c, has_test_set=True)
+    begin_study(c)
+    until(lambda: all(read_study(c, site) for site in c.names), "the study to begin")
+
 
 class LostSites(unittest.TestCase):
-    def begin(self, c):
-        """Returns during the only gossip training of a study."""
-        write_tables(c, has_test_set=True)
-        begin_study(c)
-        until(lambda: all(read_study(c, site) for site in c.names), "the study to begin")
-
     @needs_backbone
     def test_a_site_dies_in_the_last_training_and_the_others_get_the_result_of_two_sites(self):
         with Cluster("ABC") as c:
@@ -139,7 +203,7 @@ class LostSites(unittest.TestCase):
 
     def test_a_lone_survivor_gets_its_local_result(self):
         with Cluster("AB") as c:
-            self.begin(c)
+            begin_short_study(c)
             c.kill("B")
             follow_advice(c, "B")
             c.ends("A")
@@ -150,7 +214,7 @@ class LostSites(unittest.TestCase):
 
     def test_a_site_that_keeps_crashing_is_named_and_learns_that_it_was_left_out(self):
         with Cluster("ABC") as c:
-            self.begin(c)
+            begin_short_study(c)
             for _ in range(3):
                 c.mark()
                 c.kill("B")
@@ -168,7 +232,7 @@ class LostSites(unittest.TestCase):
 
     def test_removing_a_site_does_not_end_the_study(self):
         with Cluster("ABC") as c:
-            self.begin(c)
+            begin_short_study(c)
             c.call("A", "pcs", "--remove=C")
             c.ends("C", 1)
             self.assertEqual(study_results(c, "AB")["data"]["missing_sites"], ["C"])
@@ -189,6 +253,140 @@ class LostSites(unittest.TestCase):
                 study_results(c)
 
 
+class SiteErrors(unittest.TestCase):
+    """An error at one site holds the study up as an absence does."""
+
+    def assert_nothing_private(self, c, site):
+        for other in set(c.names) - {site}:
+            self.assertNotRegex(c.log(other), f"{re.escape(str(c.home(site)))}/|No space left")
+
+    def assert_rows(self, c, counts):
+        sites = study_results(c)["data"]["sites"]
+        self.assertEqual([sum(site["test_samples"]) + sum(site["training_parts"]) for site in sites], counts)
+
+    @needs_lines
+    def test_a_full_disk_is_waited_for(self):
+        for site, other in "BA", "AB":
+            with self.subTest(site), Cluster("ABC", lines=True) as c:
+                c.small_disk(site)
+                begin_short_study(c)
+                until(lambda: c.fill_disk(site) or "No space left" in c.log(site), "the site to show its error")
+                for pc in other, "C":
+                    c.says(pc, f"The disk of {site} is full")
+                self.assert_nothing_private(c, site)
+                c.free_disk(site)
+                study_results(c)
+                self.assertEqual(consents(c, site), ["accepted"])
+                assert_has_model(c, site)
+
+    @needs_lines
+    def test_a_disk_that_is_full_at_the_consent_is_no_refusal_and_can_be_left_behind(self):
+        with Cluster("ABC", lines=True) as c:
+            c.small_disk("B")
+            write_tables(c, has_test_set=True)
+            c.lead("study", "canary.csv", "--out=study", "--quiet")
+            join_study(c, "B")
+            c.says("B", "Joined A")
+            c.fill_disk("B")
+            join_study(c, "C")
+            c.says("A", "The disk of B is full")
+            follow_advice(c, "B")
+            self.assertEqual(study_results(c, "AC")["data"]["missing_sites"], ["B"])
+
+    @needs_lines
+    def test_a_member_shows_why_it_has_left_a_run(self):
+        with Cluster("AB", lines=True) as c:
+            c.small_disk("B")
+            c.start({"workload": "averaging", "workers": {"count": 2, "step_ms": 10}, "stop": {"seconds": 8}})
+            until(lambda: c.fill_disk("B") or "No space left" in c.log("B"), "the member to show its error")
+            c.says("A", "The disk of B is full")
+            self.assert_nothing_private(c, "B")
+
+    def test_a_result_that_cannot_be_written_is_kept_after_the_others_have_left(self):
+        with Cluster("AB") as c:
+            begin_short_study(c)
+            obstacle = study_folder(c, "B") / "judged.bin"
+            obstacle.mkdir()
+            c.says("A", "B cannot write its files")
+            c.ends("A")
+            obstacle.rmdir()
+            c.says("B", "Study ended", 90)
+            assert_has_model(c, "B")
+
+    def test_a_table_that_is_not_mounted_yet_is_waited_for(self):
+        for site, other in "BA", "AB":
+            with self.subTest(site), Cluster("AB") as c:
+                begin_short_study(c)
+                c.kill(site)
+                move_table(c, site, away=True)
+                start_again(c, site)
+                c.says(site, "gossiplab-cli: .*no folder or file .*canary.csv")
+                c.says(other, f"{site} cannot read its data")
+                self.assert_nothing_private(c, site)
+                if site == "B":  # The consent outlasts the leader's restart too.
+                    c.stop("A")
+                    resume(c)
+                    c.says("A", "To go on without B,")
+                move_table(c, site, away=False)
+                study_results(c)
+                self.assertEqual(consents(c, site), ["accepted"])
+
+    def test_a_table_that_is_missing_before_the_consent_is_no_refusal(self):
+        with Cluster("ABC") as c:
+            write_tables(c, has_test_set=True)
+            c.lead("study", "canary.csv", "--out=study", "--quiet")
+            join_study(c, "B")
+            c.says("B", "Joined A")
+            move_table(c, "B", away=True)
+            join_study(c, "C")
+            c.says("A", "B cannot read its data")
+            move_table(c, "B", away=False)
+            study_results(c)
+
+    def test_tables_that_have_grown_are_used_as_they_were(self):
+        with Cluster("AB") as c:
+            begin_short_study(c)
+            before = read_study(c, "A")["data"]
+            for site in "BA":
+                c.kill(site)
+                append_row(c, site)
+            resume(c)
+            c.join("B", code="")
+            c.says("A", "B has new samples, which this study does not use")
+            self.assertEqual(study_results(c)["data"], before)
+
+    def test_a_site_whose_samples_have_changed_is_named_and_asked_again(self):
+        for site, other in "BA", "AB":
+            with self.subTest(site), Cluster("AB") as c:
+                begin_short_study(c)
+                c.kill(site)
+                change_row(c, site)
+                append_row(c, site)
+                sent = len([line for line in audit(c, site) if line["request"] == "send"])
+                resume(c) if site == "A" else c.join("B", code="")
+                c.says(site, "To consent to the changed data.*--yes")
+                c.says(other, f"The data of {site} have changed since its consent")
+                self.assertNotIn(f"data of {other}", c.log("A") + c.log("B"))
+                self.assertEqual(len([line for line in audit(c, site) if line["request"] == "send"]), sent)
+                c.stop(site)
+                start_again(c, site)
+                c.says(other, f"The data of {site} have changed, and it has consented again")
+                self.assert_rows(c, [200 + (each == site) for each in "AB"])
+                self.assertEqual((consents(c, site), consents(c, other)), (["accepted"] * 2, ["accepted"]))
+
+    def test_samples_that_are_put_back_need_no_new_consent(self):
+        with Cluster("AB") as c:
+            begin_short_study(c)
+            c.kill("B")
+            table = (c.home("B") / "canary.csv").read_text()
+            (c.home("B") / "canary.csv").write_text(table.rsplit("\n", 1)[0])
+            c.join("B", code="")
+            c.says("B", "are gone from .*canary.csv")
+            (c.home("B") / "canary.csv").write_text(table)
+            self.assert_rows(c, [200, 200])
+            self.assertEqual(consents(c, "B"), ["accepted"])
+
+
 def random_schedule(seed):
     """Each PC has up to two faults in a row. The last one of a member may be for good, but the leader always returns."""
     chance = random.Random(seed)
@@ -198,7 +396,7 @@ def random_schedule(seed):
         for _ in range(chance.randint(1, 2)):
             begin = end + chance.uniform(0, chance.choice([1, 25]))
             end = begin + chance.uniform(0.5, 12)
-            faults.append(Fault(pc, chance.choice(["kill", "freeze", "cut"]), round(begin, 2), round(end, 2)))
+            faults.append(Fault(pc, chance.choice(["kill", "freeze", "cut", "full", "unmount", "grow", "change"]), round(begin, 2), round(end, 2)))
         if pc != "A" and chance.random() < 0.4:
             faults[-1] = faults[-1]._replace(end=math.inf)
     return faults
@@ -210,16 +408,24 @@ def apply_fault(c, fault, begins, unplugged):
         c.switch.cuts = set().union(*map(c.switch.cable, unplugged))
     elif fault.kind == "freeze":
         c.processes[fault.pc].send_signal(signal.SIGSTOP if begins else signal.SIGCONT)
+    elif fault.kind == "full":
+        (c.fill_disk if begins else c.free_disk)(fault.pc)
+    elif fault.kind == "unmount":
+        if begins:
+            c.kill(fault.pc)
+        move_table(c, fault.pc, away=begins)
+        if begins:
+            start_again(c, fault.pc)
     elif begins:
         c.kill(fault.pc)
-    elif fault.pc == "A":
-        resume(c)
+        if edit := {"grow": append_row, "change": change_row}.get(fault.kind):
+            edit(c, fault.pc)
     else:
-        join_study(c, fault.pc, code="")
+        start_again(c, fault.pc)
 
 
 def survive(seed):
-    """Runs a study of a minute under random faults. Every remaining site must end with the same result and a model."""
+    """Runs a study of a minute under random outages and errors. Every remaining site must end with the same result and a model."""
     faults = random_schedule(seed)
     lost = sorted(fault.pc for fault in faults if fault.end == math.inf)
     remaining = [pc for pc in "ABC" if pc not in lost]
@@ -227,6 +433,8 @@ def survive(seed):
     with Cluster("ABC", lines=True) as c:
         if seed % 3 == 0:
             c.switch.firewall("BC")
+        for pc in c.names:
+            c.small_disk(pc)
         write_tables(c)
         begin_study(c)
         until((c.state("A") / "consent").exists, "the leader to ask")

@@ -62,7 +62,10 @@ class TestOtherPcs : public QObject {
 
     void openPage(MainWindow& window, const QString& name)
     {
-        pcsOf(window).options() = {.folder = m_folder->filePath(name).toStdString(), .port = 0, .threads = 1};
+        pcsOf(window).options() = {.datasets = datasets::builtInSource(),
+                                   .folder = m_folder->filePath(name).toStdString(),
+                                   .port = 0,
+                                   .threads = 1};
         click(window, "Other PCs");
         QTest::keyClicks(&user::control<QLineEdit>(window, "Name of this PC"), name);
     }
@@ -317,6 +320,30 @@ private Q_SLOTS:
         click(osaka(), "3 Review");
         click(osaka(), "4 Export");
         QVERIFY(user::control<QPushButton>(osaka(), "Export the model").isEnabled());
+    }
+
+    void anErrorAtASiteIsShownAndChangedDataNeedANewConsent()
+    {
+        join();
+        askForAStudy();
+        takePart();
+        QTRY_VERIFY_WITH_TIMEOUT(studyOf(nagoya()).progress().stage == StudySession::Progress::Stage::training,
+                                 kPatienceMs);
+        click(osaka(), "Cancel");
+        QTRY_VERIFY_WITH_TIMEOUT(!studyOf(nagoya()).isActive(), kPatienceMs);
+        QVERIFY(QFile::remove(m_folder->filePath("nagoya.csv")));
+        click(osaka(), "Resume");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), "Nagoya cannot read its data."), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "nagoya.csv"), kPatienceMs);
+        QVERIFY(!shows(osaka(), "nagoya.csv"));
+        QVERIFY(user::findIn<QPushButton>(osaka(), "Go on without Nagoya"));
+        QVERIFY(!user::findIn<QPushButton>(nagoya(), "Take part with the changed data"));
+
+        table("nagoya.csv", 504);
+        click(osaka(), "Try again");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), "The data of Nagoya have changed since its consent"), kPatienceMs);
+        click(nagoya(), "Take part with the changed data");
+        waitForResults();
     }
 
     void nothingCutsAStudyShortWithoutAsking()

@@ -32,9 +32,11 @@ NodeStateStyle styleOfNodeState(NodeState state)
 {
     switch (state) {
     case NodeState::refused:
+    case NodeState::failed:
     case NodeState::absent:
         return {theme().failed, "error"};
     case NodeState::connecting:
+    case NodeState::awaited:
     case NodeState::downloading:
     case NodeState::asked:
     case NodeState::preparing:
@@ -68,13 +70,18 @@ NodeList::NodeList(NodeSession& session, bool offersRemoval)
     : m_session(session),
       m_offersRemoval(offersRemoval),
       m_problem(makePlainLabel({}, "error")),
+      m_ownFailure(makePlainLabel({}, "error")),
+      m_consentAgain(new QPushButton(tr("Take part with the changed data"))),
       m_grid(new QGridLayout)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->addWidget(m_problem);
+    column->addWidget(m_ownFailure);
+    column->addWidget(m_consentAgain, 0, Qt::AlignLeft);
     column->addLayout(m_grid);
     m_grid->setSpacing(6);
+    connect(m_consentAgain, &QPushButton::clicked, &session, &NodeSession::consentAgain);
     connect(&session, &NodeSession::changed, this, &NodeList::refresh);
     refresh();
 }
@@ -88,6 +95,7 @@ NodeList::Card NodeList::makeCard(const std::string& nodeName)
                     .state = makePlainLabel({}),
                     .detail = makePlainLabel({}, "muted"),
                     .roundTrips = makePlainLabel({}, "muted"),
+                    .tryAgain = new QPushButton(tr("Try again")),
                     .goOn = new QPushButton(tr("Go on without it")),
                     .remove = new QPushButton(tr("Remove"))};
     card.dot->setTextFormat(Qt::RichText);
@@ -96,6 +104,9 @@ NodeList::Card NodeList::makeCard(const std::string& nodeName)
     card.frame->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     card.remove->setAccessibleName(tr("Remove %1").arg(QString::fromStdString(nodeName)));
     connect(card.remove, &QPushButton::clicked, this, [this, nodeName] { remove(nodeName); });
+    card.tryAgain->setToolTip(
+        tr("Tries now, without waiting for the next automatic try. No finished training is lost."));
+    connect(card.tryAgain, &QPushButton::clicked, &m_session, &NodeSession::tryAgain);
     card.goOn->setAccessibleName(tr("Go on without %1").arg(QString::fromStdString(nodeName)));
     card.goOn->setToolTip(tr("The other sites train again from the start, and get their result and model. This site "
                              "cannot return to the study."));
@@ -112,11 +123,13 @@ NodeList::Card NodeList::makeCard(const std::string& nodeName)
     grid->addWidget(card.roundTrips, 2, 2);
     if (isWide) {
         grid->addWidget(card.detail, 1, 2);
-        grid->addWidget(card.goOn, 0, 4, 2, 1);
+        grid->addWidget(card.tryAgain, 0, 4, 2, 1);
+        grid->addWidget(card.goOn, 0, 5, 2, 1);
         grid->setColumnMinimumWidth(1, kPcNameWidth.rounded() * 3 / 2);
     } else {
         grid->addWidget(card.detail, 1, 1, 1, -1);
-        grid->addWidget(card.goOn, 3, 1, 1, -1);
+        grid->addWidget(card.tryAgain, 3, 1, 1, -1);
+        grid->addWidget(card.goOn, 4, 1, 1, -1);
         grid->setColumnMinimumWidth(1, kPcNameWidth.rounded());
     }
     grid->setColumnStretch(2, 1);
@@ -140,6 +153,9 @@ void NodeList::refresh()
     const NodeStatus& status = m_session.status();
     m_problem->setText(engineText(status.problem));
     m_problem->setVisible(!status.problem.text.empty());
+    m_ownFailure->setText(engineText(status.ownFailure));
+    m_ownFailure->setVisible(!status.ownFailure.text.empty());
+    m_consentAgain->setVisible(status.isAskedAgain);
     if (!std::ranges::equal(m_cards, status.nodes, {}, &Card::nodeName, &ClusterNodeStatus::name)) {
         for (const Card& card : std::exchange(m_cards, {})) {
             delete card.frame;
@@ -173,14 +189,16 @@ void NodeList::refreshCard(const Card& card, const ClusterNodeStatus& node, bool
     card.state->setText(stateText);
     setRole(card.state, stateStyle.labelRole);
 
-    // A small card has room for the details only if they say why the node has refused.
+    // A small card has room for the details only if they say why the node has refused or failed.
+    const bool hasFailed = node.metrics.state == NodeState::failed;
     const bool isWide = m_cards.size() <= kMaxWideCards;
-    const bool showsDetail = isWide || node.metrics.state == NodeState::refused;
+    const bool showsDetail = isWide || hasFailed || node.metrics.state == NodeState::refused;
     card.detail->setText(engineText(node.detailText()));
     card.detail->setVisible(showsDetail && !card.detail->text().isEmpty());
     card.roundTrips->setText(roundTripsText(node));
     card.roundTrips->setVisible(isWide && !node.roundTripsMs.empty());
     card.frame->setToolTip(isWide ? QString() : Qt::convertFromPlainText(card.roundTrips->text()));
+    card.tryAgain->setVisible(hasFailed && (isSelf || status.isLeader));
     card.goOn->setVisible(holdsUpStudy);
     card.remove->setVisible(m_offersRemoval && status.isLeader && !isSelf);
 }

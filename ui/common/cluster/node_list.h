@@ -18,7 +18,7 @@ namespace gossip::ui {
 
 class NodeSession;
 
-/// A card for each PC with its state, below the problem of this PC's connection, if it has one.
+/// A card for each PC with its state, below this PC's own error and the problem of its connection, if it has any.
 class NodeList : public QWidget {
     Q_OBJECT
 public:
@@ -34,6 +34,7 @@ private:
         QLabel* state;
         QLabel* detail;
         QLabel* roundTrips;
+        QPushButton* tryAgain;
         QPushButton* goOn;
         QPushButton* remove;
     };
@@ -45,6 +46,8 @@ private:
     NodeSession& m_session;
     bool m_offersRemoval;
     QLabel* m_problem;
+    QLabel* m_ownFailure;
+    QPushButton* m_consentAgain;
     QGridLayout* m_grid;
     std::vector<Card> m_cards;
 };

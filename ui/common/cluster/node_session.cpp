@@ -79,6 +79,20 @@ void NodeSession::goOnWithout(const std::string& site)
     });
 }
 
+void NodeSession::tryAgain()
+{
+    if (m_node) {
+        m_node->tryAgain();
+    }
+}
+
+void NodeSession::consentAgain()
+{
+    if (m_node) {
+        m_node->consentAgain();
+    }
+}
+
 void NodeSession::setProgress(std::optional<double> share)
 {
     if (m_node) {

@@ -38,6 +38,8 @@ public:
     void returnToPcs();                         ///< Leads or joins the PCs that this one remembers, if there are any.
     void remove(const std::string& name);       ///< See removeNode().
     void goOnWithout(const std::string& site);  ///< See Node::goOnWithout().
+    void tryAgain();                            ///< See Node::tryAgain().
+    void consentAgain();                        ///< See Node::consentAgain().
     void setProgress(std::optional<double> share);  ///< See Node::setProgress().
 
 Q_SIGNALS:

@@ -79,7 +79,8 @@ bool StudyProgress::isWaiting() const
     }
     const NodeStatus& status = m_pcs.status();
     // A node that is `prepared` is ready and waits for the others.
-    return !status.isConnected || nodeNamed(status.nodes, status.self).metrics.state == NodeState::prepared;
+    const bool isPrepared = nodeNamed(status.nodes, status.self).metrics.state == NodeState::prepared;
+    return !status.isConnected || isPrepared || !status.ownFailure.text.empty();
 }
 
 /// Whole minutes keep the text from fluctuating with the estimate.
@@ -91,7 +92,8 @@ QString StudyProgress::activityText() const
     }
     const auto& [stage, share, seconds] = m_session.progress();
     if (isWaiting()) {
-        return tr("Waiting for the other PCs…");
+        const bool hasOwnFailure = !m_pcs.status().ownFailure.text.empty();
+        return hasOwnFailure ? tr("The study waits for this PC.") : tr("Waiting for the other PCs…");
     }
     QString activity;
     switch (stage) {
