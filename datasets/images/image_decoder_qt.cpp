@@ -240,6 +240,11 @@ QImage QtImageDecoder::readWithPadding(char filling) const
 Result<void> QtImageDecoder::decode()
 {
     if (m_kind == ImageFileFormat::jpeg && !m_layout.hasEndMarker) {
+        // A progressive file is a blurred image after any of its scans. A writer that sets the file's size first leaves
+        // zeros, which pass for pixels.
+        if (m_layout.isMultiScan || m_file.endsWith(QByteArray(2, '\0'))) {
+            return truncatedImageError();
+        }
         // Qt silently fills missing pixels with gray. Some cameras omit only the end marker, so decode with two
         // different fillers: if the results are equal, no pixels are missing.
         m_image = readWithPadding('\x55');

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/inference/folder_watcher.h"
 
-#include "datasets/images/image_decoder_backends.h"
 #include "datasets/images/image_format.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
@@ -31,28 +30,16 @@ namespace {
 constexpr std::chrono::milliseconds kMinWatchPause(100);
 constexpr std::chrono::milliseconds kMaxWatchPause(2000);
 
-enum class FileEnd { complete, doubtful, cut };
-
-bool endsWithZeros(std::span<const std::uint8_t> content, std::size_t count)
+/// Returns true for a file that may be half-written although it can be decoded. A writer that sets the size first
+/// leaves zeros, which pass for black pixels, and some cameras omit the end marker of a JPEG file.
+bool hasDoubtfulEnd(std::span<const std::uint8_t> content)
 {
-    return content.size() >= count && std::size_t(std::ranges::count(content.last(count), 0)) == count;
-}
-
-/// Finds the half-written files that the decoders accept. A progressive JPEG file is a blurred image after any of its
-/// scans, and a writer that sets the size first leaves zeros, which pass for pixels.
-FileEnd endOfImageFile(std::span<const std::uint8_t> content)
-{
-    constexpr std::size_t kMarkerBytes = 2;
     constexpr std::size_t kSuspiciousZeros = 256;
-    if (detectImageFormat(content) != ImageFileFormat::jpeg) {
-        return endsWithZeros(content, kSuspiciousZeros) ? FileEnd::doubtful : FileEnd::complete;
+    if (detectImageFormat(content) == ImageFileFormat::jpeg) {
+        return !jpegLayout(content).hasEndMarker;
     }
-    const JpegLayout layout = jpegLayout(content);
-    if (layout.hasEndMarker) {
-        return FileEnd::complete;
-    }
-    // Some cameras omit only the end marker.
-    return layout.isMultiScan || endsWithZeros(content, kMarkerBytes) ? FileEnd::cut : FileEnd::doubtful;
+    const auto isZero = [](std::uint8_t byte) { return byte == 0; };
+    return content.size() >= kSuspiciousZeros && std::ranges::all_of(content.last(kSuspiciousZeros), isZero);
 }
 
 std::string readableName(const std::string& name)
@@ -365,16 +352,11 @@ void FolderWatcher::read(std::size_t number)
 void FolderWatcher::predict(std::size_t number, const std::vector<std::uint8_t>& content)
 {
     Reading& reading = *m_readings[number];
-    const FileEnd end = endOfImageFile(content);
-    if (end == FileEnd::cut) {
-        reading.prediction.rejection = truncatedImageError().message;
-    } else {
-        reading.prediction = m_predictor.predictImage(content);
-    }
+    reading.prediction = m_predictor.predictImage(content);
     if (reading.prediction.rejection.text.empty()) {
         // This hash is of the pixels, so a program that adds a tag to the file does not make it a new image.
         reading.file.content = reading.prediction.contentHash;
-        reading.hasDoubtfulEnd = end == FileEnd::doubtful;
+        reading.hasDoubtfulEnd = hasDoubtfulEnd(content);
     } else {
         FastHash bytes;
         bytes.add(std::as_bytes(std::span(content)));

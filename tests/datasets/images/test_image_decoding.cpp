@@ -275,6 +275,9 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
             << whole.left(16) << (qstrcmp(kind, "ppm") == 0 ? damaged : QString());
     }
     QTest::newRow("half of a pgm of 16 bits") << QByteArray("P5 16 16 65535 ") + QByteArray(300, 'x') << cutOff;
+    const QByteArray jpeg = written(image, "jpeg");
+    QTest::newRow("a jpeg whose last third is not yet written")
+        << jpeg.left(jpeg.size() * 2 / 3).leftJustified(jpeg.size(), '\0') << cutOff;
     QByteArray png = written(image, "png");
     QTest::newRow("png, pixels damaged") << png.replace(png.size() / 2, 8, "01234567") << damaged;
     // A few bytes that claim to be 60,000 × 60,000 pixels.
