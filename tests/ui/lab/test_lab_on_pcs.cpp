@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
+#include "datasets/catalog/catalog.h"
 #include "engine/compare/race.h"
 #include "tests/support/run_files.h"
 #include "tests/ui/support/user.h"
@@ -28,7 +29,8 @@ using user::kPatienceMs;
 struct Pc {
     Pc(const std::string& name, const QTemporaryDir& root)
     {
-        pcs.options() = {root.filePath(QString::fromStdString(name)).toStdString(), name, 0, 1};
+        pcs.options() = {datasets::builtInSource(), root.filePath(QString::fromStdString(name)).toStdString(), name, 0,
+                         1};
         lab.pcs().attach(pcs);
         page.resize(1366, 700);
         page.show();

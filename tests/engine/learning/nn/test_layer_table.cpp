@@ -57,7 +57,7 @@ void TestLayerTable::everyKindSurvivesAScenario()
         scenario.model = {"", layersWith(descriptor)};
         const Result<Scenario> read = parseScenario(toJson(scenario));
         QVERIFY2(read, descriptor.name);
-        QVERIFY2(read->model.network.layers == scenario.model.network.layers, descriptor.name);
+        QVERIFY2(read->model.layers == scenario.model.layers, descriptor.name);
     }
 }
 
