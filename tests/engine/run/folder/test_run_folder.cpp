@@ -169,11 +169,13 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
             "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
             "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores,"
             "payload_bytes,detection_rate,worker_detection_rate_min,averaged_model_detection_rate\n"));
-    QCOMPARE(content("workers.csv"),
-             QByteArray("\uFEFFtime_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
-                        "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy,detection_rate\n"));
+    QCOMPARE(
+        content("workers.csv"),
+        QByteArray("\uFEFFtime_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
+                   "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy,detection_rate\n"));
     QCOMPARE(content("events.csv"), QByteArray("\uFEFFtime_s,kind,subject,detail\n"));
-    QCOMPARE(content("groups.csv"), QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"));
+    QCOMPARE(content("groups.csv"),
+             QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"));
     QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes,payload_bytes\n"));
 }
 
@@ -375,8 +377,9 @@ void TestRunFolder::tablesReadWhatTheyWrite()
     std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125", "0.75"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
-    QCOMPARE(table.text({*row}), std::string("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"
-                                             "0.5,north,0 12,0.25,0.125,0.75\n"));
+    QCOMPARE(table.text({*row}),
+             std::string("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"
+                         "0.5,north,0 12,0.25,0.125,0.75\n"));
     fields.emplace_back("1");
     QVERIFY(!table.parse(fields));
     fields.resize(5);
