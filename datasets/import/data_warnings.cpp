@@ -243,6 +243,23 @@ void appendWarningSentence(LocalizedText& text, const LocalizedText& sentence)
     }
 }
 
+/// Says what a model of a table predicts, and from what. A list of images has no inputs among its columns.
+std::optional<LocalizedText> columnsAssumption(const std::vector<Column>& columns)
+{
+    std::vector<std::string> inputs;
+    for (const Column& column : columns) {
+        if (column.isInput()) {
+            inputs.push_back(column.name);
+        }
+    }
+    const auto label = std::ranges::find(columns, Column::Role::label, &Column::role);
+    if (inputs.empty() || label == columns.end()) {
+        return std::nullopt;
+    }
+    return LocalizedText{GOSSIP_TEXT("The model predicts the column \"%1\" from %2."),
+                         {label->name, formatNameList(inputs)}};
+}
+
 }  // namespace
 
 void finishReport(ImportReport& report, bool hasGivenTest)
@@ -262,6 +279,9 @@ DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec)
     DataWarnings warnings;
     if (!report.layout.names.meaning.text.empty()) {
         warnings.assumptions.push_back(report.layout.names.meaning);
+    }
+    if (const std::optional<LocalizedText> columns = columnsAssumption(report.layout.columns)) {
+        warnings.assumptions.push_back(*columns);
     }
     for (const Question& question : report.questions) {
         if (question.isSafe) {

@@ -400,6 +400,9 @@ SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& 
     if (isImage) {
         prediction.contentHash = prepared.samples.origins.front().content;
     }
+    if (!prepared.siteNames.empty()) {
+        prediction.site = prepared.siteNames[number];
+    }
     if (number == 0) {
         prediction.fileNotes = prepared.notes;
     }
@@ -414,6 +417,11 @@ SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& 
         return prediction;
     }
     prediction.answer = std::move(answer);
+    if (!isImage) {
+        const std::size_t inputs = m_model->shape().size();
+        const auto values = std::span(prepared.samples.values).subspan(number * inputs, inputs);
+        prediction.values.assign(values.begin(), values.end());
+    }
     if (!prediction.answer.heat.empty()) {
         prediction.heatMap = withHeatMap(prepared.samples.pixels, m_model->shape(), prediction.answer.heat);
     }

@@ -42,8 +42,11 @@ ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::u
 PredictedSample sampleWithAnswer(const datasets::SamplePrediction& prediction, const ModelFile& model)
 {
     const auto label = std::size_t(prediction.answer.label);
-    PredictedSample sample{
-        .name = {}, .answer = model.classNames()[label], .heat = prediction.answer.heat, .warning = prediction.warning};
+    PredictedSample sample{.name = {},
+                           .answer = model.classNames()[label],
+                           .heat = prediction.answer.heat,
+                           .values = prediction.values,
+                           .warning = prediction.warning};
     if (prediction.verdict == datasets::Verdict::none) {
         sample.score = double(prediction.answer.probabilities[label]);
     } else {
@@ -72,11 +75,28 @@ std::vector<std::filesystem::path> entriesOfFolder(const std::filesystem::path& 
     return entries;
 }
 
-/// Appends the answers to \p result.
-Result<void> predictBatch(const Study& study, const std::string& folder, const NewFiles& batch,
-                          const datasets::LoadProgress& progress, PredictedFiles& result)
+/// Returns the models that \p batch needs. A row may name another site than its batch, and so another local model.
+std::vector<StudyModel> modelsForBatch(const Study& study, const std::string& folder, const NewFiles& batch)
 {
-    GOSSIP_TRY_ASSIGN(TrainedModel loaded, loadStudyModel(study, folder, batch.model));
+    if (!study.data.isTable || batch.model.arm != StudyArm::local) {
+        return {batch.model};
+    }
+    std::vector<StudyModel> models;
+    for (const StudyModel& each : studyModels(study, folder)) {
+        if (each.arm == StudyArm::local) {
+            models.push_back({.arm = each.arm, .site = each.site, .point = batch.model.point});
+        }
+    }
+    return models;
+}
+
+/// Appends to \p result the answers for those samples of \p batch to which \p model applies.
+/// \param models  The result of modelsForBatch(), of which \p model is one.
+Result<void> predictBatch(const Study& study, const std::string& folder, const NewFiles& batch, const StudyModel& model,
+                          const std::vector<StudyModel>& models, const datasets::LoadProgress& progress,
+                          PredictedFiles& result)
+{
+    GOSSIP_TRY_ASSIGN(TrainedModel loaded, loadStudyModel(study, folder, model));
     GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(std::move(loaded)));
     // The images may join a repeated study, which then finds their features in the cache.
     std::unique_ptr<FeatureCache> features;
@@ -93,6 +113,12 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
     const std::vector<datasets::View> views = predictor.views();
     result.predictions.preprocessing = compiled->preprocessing();
     const auto collect = [&](const datasets::SamplePrediction& each) {
+        const auto isNamed = [&](const StudyModel& other) { return study.data.sites[other.site].name == each.site; };
+        const auto named = std::ranges::find_if(models, isNamed);
+        const std::size_t site = named == models.end() ? batch.model.site : named->site;
+        if (site != model.site) {
+            return;
+        }
         const std::string& path = predictor.fileName(each.file);
         std::ranges::copy(each.fileNotes, std::back_inserter(result.problems));
         if (!each.rejection.text.empty()) {
@@ -101,7 +127,8 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         }
         PredictedSample sample = sampleWithAnswer(each, *compiled);
         const bool isTableRow = each.row > 0;
-        if (isTableRow) {  // It gets no site, because it may name another one than the batch has.
+        sample.site = each.site.empty() ? study.data.sites[site].name : each.site;
+        if (isTableRow) {
             sample.name = "row " + std::to_string(each.row);
             sample.source = path;
             // The review tells samples apart by `content`. A new row cannot join a study, so its file and number
@@ -111,7 +138,6 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
             sample.name = nameWithinSource(path, sources[each.file]);
             sample.source = sources[each.file];
             sample.content = each.contentHash;
-            sample.site = study.data.sites[batch.model.site].name;
         }
         const std::string& part = views[each.file].part;
         sample.part = part.empty() ? sample.content : std::hash<std::string>()(part);
@@ -160,10 +186,16 @@ Result<PredictedFiles> predictFiles(const Study& study, const std::string& folde
 {
     PredictedFiles result;
     for (std::size_t i = 0; i < batches.size(); ++i) {
-        const auto ofBatch = [&](double share) { return progress((double(i) + share) / double(batches.size())); };
-        // Once the caller has canceled, the remaining batches are skipped.
-        if (ofBatch(0.0)) {
-            GOSSIP_TRY(predictBatch(study, folder, batches[i], ofBatch, result));
+        const std::vector<StudyModel> models = modelsForBatch(study, folder, batches[i]);
+        for (std::size_t pass = 0; pass < models.size(); ++pass) {
+            const auto ofPass = [&](double share) {
+                const double ofBatch = (double(pass) + share) / double(models.size());
+                return progress((double(i) + ofBatch) / double(batches.size()));
+            };
+            // Once the caller has canceled, the remaining work is skipped.
+            if (ofPass(0.0)) {
+                GOSSIP_TRY(predictBatch(study, folder, batches[i], models[pass], models, ofPass, result));
+            }
         }
     }
     // An empty result is no error if the caller has canceled, which progress() tells by returning false.

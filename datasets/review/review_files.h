@@ -21,7 +21,7 @@ struct PredictedFiles {
 std::map<std::string, std::vector<std::string>> sortBySite(const std::vector<std::string>& paths,
                                                            const std::vector<std::string>& sites);
 
-/// Files, folders and archives, and the model of their site.
+/// Files, folders and archives, and the model of their site. A row that names its site gets the model of that one.
 struct NewFiles {
     StudyModel model;
     std::vector<std::string> paths;

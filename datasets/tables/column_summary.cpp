@@ -155,9 +155,6 @@ void countNumberCell(CellSummary& summary, double number, double previous, bool 
     if (number > previous) {
         ++summary.rises;
     }
-    if (number - previous == 1.0) {
-        ++summary.risesByOne;
-    }
     if (number != std::floor(number)) {
         summary.hasFractions = true;
     }
@@ -239,8 +236,8 @@ bool CellSummary::isFreeText() const
 
 bool CellSummary::isRowCounter() const
 {
-    // At least 95 % of the steps from one cell to the next must be +1, which tolerates a few deleted rows.
-    return numbers >= kMinCellsForEvidence && 20 * risesByOne >= 19 * (filled - 1);
+    // A counter has gaps where rows were filtered out, and may start again in each file or on each day.
+    return numbers >= kMinCellsForEvidence && !hasFractions && 20 * rises >= 19 * (filled - 1);
 }
 
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column)

@@ -118,6 +118,9 @@ public:
             m_rows.rowNumbers.push_back(m_table.rowNumber(row));
             m_rows.rejections.push_back(m_table.problemOf(row));
             m_rows.warnings.emplace_back();
+            if (const std::optional<std::size_t> place = m_table.columnNamed(m_encoding.siteColumn)) {
+                m_rows.siteNames.emplace_back(m_table.cell(row, *place));
+            }
             // Only a study's model has sites. Any other has one set of statistics for all rows.
             if (defaultSite == training.sites.end()) {
                 appendValues(row, training);

@@ -141,6 +141,7 @@ struct KindResult {
 struct StudyNetwork {
     MeasuredNetwork measured;
     double trainingS = 0.0;
+    double stepMs = 0.0;  ///< The time from step to step, including the waits for a full link and for other sites.
 };
 
 /// A study as far as it has run.

@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <cmath>
 #include <filesystem>
 #include <set>
 
@@ -229,7 +230,8 @@ try {
     const double earlierS = study->seconds;
     const auto began = std::chrono::steady_clock::now();
     const auto save = [&] {
-        study->seconds = earlierS + secondsSince(began);
+        // The folder stores tenths, and the page must be the same when it is opened again.
+        study->seconds = std::round(10.0 * (earlierS + secondsSince(began))) / 10.0;
         return writeStudy(*study, options.folder);
     };
     GOSSIP_TRY_ASSIGN(const StudyData data, sites.open(study->scenario));

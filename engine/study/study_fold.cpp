@@ -74,7 +74,7 @@ std::optional<Scenario> firstFoldScenario(const Study& study)
         return fold;
     }
     MeasuredNetwork network = study.network->measured;
-    network.stepMs = std::max(network.stepMs, kStudyStepMs);  // A study does not step faster, also on real PCs.
+    network.stepMs = study.network->stepMs;  // At that pace, the Lab's workers need not skip messages either.
     const Result<ScenarioDocument> onNetwork = ScenarioDocument(fold).with(settingsFor(network, fold));
     return onNetwork ? onNetwork->scenario() : fold;
 }

@@ -31,13 +31,15 @@ void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
     boundedField("bandwidth_mbps", network.measured.bandwidthMbps, kMaxValue);
     boundedField("step_ms", network.measured.stepMs, kMaxValue);
     boundedField("training_s", network.trainingS, kMaxValue);
+    boundedField("step_with_waits_ms", network.stepMs, kMaxValue);
     json.field("workers", network.measured.workers);
 }
 
-/// Returns the time of a training as the sites of a study on several PCs carry it out. Unlike the workers of the Lab,
+/// Returns the times of a training as the sites of a study on several PCs carry it out. Unlike the workers of the Lab,
 /// they wait for a full link and for each other, so that every site counts equally and no message is skipped.
-/// \param scenario  That of the study, on the user's network.
-double trainingSecondsOf(Scenario scenario, const TrainedModel& model, double stepsPerSite)
+/// \param scenario  That of the study, on the \p measured network.
+StudyNetwork timesOfTraining(const MeasuredNetwork& measured, Scenario scenario, const TrainedModel& model,
+                             double stepsPerSite)
 {
     scenario.network.compression = Compression::bf16;
     const NetworkSpec& network = scenario.network;
@@ -51,7 +53,9 @@ double trainingSecondsOf(Scenario scenario, const TrainedModel& model, double st
     if (model.gaussian() != nullptr) {
         poolingS = gaussianPooling(network, sites, model.network.input.channels).seconds;
     }
-    return poolingS + gossipS + finalAveraging(network, sites, parameters).seconds;
+    return {.measured = measured,
+            .trainingS = poolingS + gossipS + finalAveraging(network, sites, parameters).seconds,
+            .stepMs = 1000.0 * gossipS / stepsPerSite};
 }
 
 }  // namespace
@@ -69,8 +73,7 @@ Result<Study> setStudyNetwork(const std::string& folder, const MeasuredNetwork& 
     }
     const double steps =
         studied.stop.steps > 0 ? double(studied.stop.steps) : studied.stop.epochs * samples / studied.training.batch;
-    study.network =
-        StudyNetwork{network, trainingSecondsOf(onNetwork.scenario(), model, steps / studied.workers.count)};
+    study.network = timesOfTraining(network, onNetwork.scenario(), model, steps / studied.workers.count);
     JsonArchive json;
     studyNetworkFields(json, *study.network);
     GOSSIP_TRY(platform::writeFileAtomically(folder + kStudyNetworkFile, json.output().dump(2) + "\n"));

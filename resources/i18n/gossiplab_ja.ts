@@ -7172,19 +7172,19 @@
         <translation>実行は%1秒で終了したため、予定していた障害や変更のうち%2件は発生しませんでした。</translation>
     </message>
     <message>
-        <source>%1 of %2 messages were delivered, mainly because of a network partition.</source>
+        <source>Only %1 of %2 messages were delivered, mainly because of a network partition.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因はネットワークの分断です。</translation>
     </message>
     <message>
-        <source>%1 of %2 messages were delivered, mainly because their receivers had crashed.</source>
+        <source>Only %1 of %2 messages were delivered, mainly because their receivers had crashed.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は受信側のPCの停止です。</translation>
     </message>
     <message>
-        <source>%1 of %2 messages were delivered, mainly because of message loss on the links.</source>
+        <source>Only %1 of %2 messages were delivered, mainly because of message loss on the links.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線でのメッセージの損失です。</translation>
     </message>
     <message>
-        <source>%1 of %2 messages were delivered, mainly because the run ended while they were on their way. Run for longer, or use faster links.</source>
+        <source>Only %1 of %2 messages were delivered, mainly because the run ended while they were on their way. Run for longer, or use faster links.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は、届く前に実行が終了したことです。実行時間を延ばすか、より速い回線にしてください。</translation>
     </message>
     <message>
@@ -7264,11 +7264,11 @@
         <translation>過検出率は設定値で、新しい部品では%1から%2になる見込みです。</translation>
     </message>
     <message>
-        <source>Add good %1 to narrow that: only %2 set one site’s threshold, and %3 are advisable.</source>
+        <source>Add good %1 to narrow that: one site’s threshold rests on only %2, and %3 are advisable.</source>
         <translation>しきい値を決めた良品が%2件だけの拠点があります。この幅を狭めるには、良品の%1を追加してください（目安は%3件）。</translation>
     </message>
     <message>
-        <source>Add good %1 to narrow that: only %2 set the threshold, and %3 are advisable.</source>
+        <source>Add good %1 to narrow that: the threshold rests on only %2, and %3 are advisable.</source>
         <translation>しきい値を決めた良品は%2件だけです。この幅を狭めるには、良品の%1を追加してください（目安は%3件）。</translation>
     </message>
     <message>
@@ -8242,8 +8242,8 @@
         <translation>%1各PCのモデルの検出率は平均%2です。</translation>
     </message>
     <message>
-        <source>sent in all; copying the data (%1) is less, where allowed</source>
-        <translation>総通信量（持ち出せるなら、データ%1のコピーのほうが少量）</translation>
+        <source>sent in all; a copy of the data, if allowed, takes only %1</source>
+        <translation>総通信量（持ち出せるなら、データのコピーは%1）</translation>
     </message>
     <message>
         <source>for one training on your network</source>
@@ -8271,7 +8271,7 @@
     </message>
     <message>
         <source>Trains the model of a study, and tests it on this fold of the study. 0 trains a plain classifier on the usual split.</source>
-        <translation>導入評価のモデルを学習し、この番号の分割でテストします。0では、通常の分割で分類モデルを学習します。</translation>
+        <translation>導入評価のモデルを学習し、この番号の分割でテストします。0では、通常の分割でクラスを判定するモデルを学習します。</translation>
     </message>
     <message>
         <source>Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the mean recall over the classes, so rare classes count as much as frequent ones. The detection rate is the share of the defects that are found at a given rate of false alarms.</source>
@@ -8435,7 +8435,7 @@
     </message>
     <message>
         <source>%1 has an error, which its own screen shows.</source>
-        <translation>%1でエラーが発生しました。詳細はそのPCの画面に表示されています。</translation>
+        <translation>%1がエラーで止まっています。詳細はそのPCの画面に表示されています。</translation>
     </message>
     <message>
         <source>Samples to which this PC has consented are gone from %1, or have changed. Put them back, or consent to the data as they are now. All sites then train again, and may learn about the samples that differ.</source>
@@ -8452,6 +8452,18 @@
     <message>
         <source>%1 has new samples, which this study does not use.</source>
         <translation>%1にサンプルが追加されていますが、この導入評価では使いません。</translation>
+    </message>
+    <message>
+        <source>The model predicts the column &quot;%1&quot; from %2.</source>
+        <translation>モデルは%2から列「%1」を予測します。</translation>
+    </message>
+    <message>
+        <source>for the whole study on one PC</source>
+        <translation>1台のPCでの導入評価の所要時間</translation>
+    </message>
+    <message>
+        <source>Only OK against NG is tested. The kind of defect that the model names may be wrong.</source>
+        <translation>評価したのはOKかNGかの判定だけです。モデルが示す不良の種類は誤っていることがあります。</translation>
     </message>
 </context>
 <context>
@@ -10577,10 +10589,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>進捗</translation>
     </message>
     <message>
-        <source>The threshold changes the export and the verdicts on new samples, but not the result.</source>
-        <translation>判定しきい値はエクスポートと新しいサンプルの判定に反映されます。導入評価の結果は変わりません。</translation>
-    </message>
-    <message>
         <source>Exporting…</source>
         <translation>エクスポート中…</translation>
     </message>
@@ -10603,6 +10611,10 @@ Images of more than 8 bits are always exported this way.</source>
         <translation>バッチ処理や、固定サイズが必要なランタイム向けです。
 画像のサイズ変更としきい値による判定は、お使いのプログラムで行います。
 8ビットを超える画像のモデルは、常にこの形式です。</translation>
+    </message>
+    <message>
+        <source>The threshold applies to the export and to samples that you add or start to watch, but not to the result.</source>
+        <translation>判定しきい値は、エクスポートと、この後に追加するサンプルや開始する監視に反映されます。導入評価の結果は変わりません。</translation>
     </message>
 </context>
 <context>
@@ -11553,6 +11565,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>This folder holds several sites, and each has its own threshold. Choose the folder of one.</source>
         <translation>このフォルダーには複数の拠点があり、判定しきい値は拠点ごとに異なります。1つの拠点のフォルダーを選んでください。</translation>
     </message>
+    <message>
+        <source>From which site are the rows that name none?</source>
+        <translation>拠点の記載がない行は、どの拠点のものですか。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RuleSession</name>
@@ -11815,7 +11831,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>At which site will the model be used?</source>
-        <translation>どの拠点でこのモデルを使いますか？</translation>
+        <translation>どの拠点でこのモデルを使いますか。</translation>
     </message>
 </context>
 <context>

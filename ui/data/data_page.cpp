@@ -104,6 +104,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     column->addWidget(m_screens, 1);
     refresh();
 
+    connect(m_check, &ImportPage::folderChosen, this, &DataPage::folderChosen);
     connect(m_check, &ImportPage::failed, this, &DataPage::failed);
     connect(&m_check->footer(), &ImportFooter::studyRequested, this, &DataPage::startStudyOrAskConsent);
     connect(m_study, &StudyScreen::trainingRequested, this,

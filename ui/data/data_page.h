@@ -34,6 +34,7 @@ public:
 
 Q_SIGNALS:
     void trainingRequested(const gossip::Scenario& scenario);  ///< Asks to start the scenario in the Lab.
+    void folderChosen(const QString& folder);                  ///< See ImportPage::folderChosen().
     void exported(const QString& path);
     void failed(const QString& message);
 

@@ -15,6 +15,7 @@ namespace {
 
 constexpr double kPanelTextSize = 9.0;
 constexpr double kPanelHeight = 104.0;
+constexpr double kFactHeight = 29.0;
 constexpr double kBetweenPanels = 22.0;
 constexpr std::size_t kExamplesPerRow = 3;
 constexpr double kExampleGap = 10.0;
@@ -31,12 +32,12 @@ void paintStudyFacts(QPainter& painter, const QRectF& rect, const StudyPage& pag
     // A panel's painter works in points, but a Canvas needs its own finer units. drawStudyPanel() restores the scale.
     painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
     Canvas canvas(painter);
-    QPointF at = rect.topLeft() + QPointF(0.0, 18.0);
+    QPointF at = rect.topLeft() + QPointF(0.0, 14.0);
     for (const StudyPage::Fact& fact : page.facts) {
         canvas.drawText(at, language.text(fact.value),
                         {.size = 13.0, .color = QStringLiteral("primary"), .isBold = true});
-        canvas.drawText(at + QPointF(86.0, 0.0), language.text(fact.meaning), {.color = QStringLiteral("muted")});
-        at.ry() += 24.0;
+        canvas.drawText(at + QPointF(0.0, 11.0), language.text(fact.meaning), {.color = QStringLiteral("muted")});
+        at.ry() += kFactHeight;
     }
 }
 
@@ -172,6 +173,7 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, c
         };
         items.push_back({.height = kPanelHeight, .gap = 20.0, .draw = draw});
     }
+    items.back().height = std::max(kPanelHeight, 18.0 + kFactHeight * double(page.facts.size()));
     return items;
 }
 

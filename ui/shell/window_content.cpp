@@ -39,6 +39,7 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
     column->addWidget(m_pages, 1);
     column->addWidget(m_messageBar);  // Down here it does not push the controls away from under the pointer.
     makePages();
+    connect(m_dataPage, &DataPage::folderChosen, &mainWindow, &MainWindow::open);
     makePcsPage();
     makeMenus(mainWindow, language);
     new RunMessages(sessions, *m_messageBar);

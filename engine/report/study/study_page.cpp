@@ -133,7 +133,7 @@ StudyPage::Fact trafficFact(const Study& study)
     const char* meaning = study.data.isTable ? GOSSIP_TEXT("sent in all; the rows (%1) stay")
                                              : GOSSIP_TEXT("sent in all; the images (%1) stay");
     if (study.data.sourceBytes < study::bytesOfWholeStudy(study)) {
-        meaning = GOSSIP_TEXT("sent in all; copying the data (%1) is less, where allowed");
+        meaning = GOSSIP_TEXT("sent in all; a copy of the data, if allowed, takes only %1");
     }
     return {sent, {meaning, {formatBytes(study.data.sourceBytes)}}};
 }
@@ -163,7 +163,9 @@ std::vector<StudyPage::Fact> studyFacts(const Study& study)
     if (study.hasSites()) {
         facts.push_back(trafficFact(study));
     }
-    facts.push_back({roundedStudyDuration(study.seconds), {GOSSIP_TEXT("for the whole study"), {}}});
+    const char* where = study.data.isOnSeveralNodes() ? GOSSIP_TEXT("for the whole study")
+                                                      : GOSSIP_TEXT("for the whole study on one PC");
+    facts.push_back({roundedStudyDuration(study.seconds), {where, {}}});
     if (study.network) {
         facts.push_back(
             {roundedStudyDuration(study.network->trainingS), {GOSSIP_TEXT("for one training on your network"), {}}});

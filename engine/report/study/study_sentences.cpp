@@ -199,10 +199,11 @@ LocalizedText moreGoodSamplesAdvice(const Study& study, std::uint32_t thresholdS
     const std::vector<TextArgument> arguments{translatable(unit), formatCount(thresholdSamples),
                                               formatCount(kAdvisedGoodSamples)};
     if (study.hasSites()) {
-        return {GOSSIP_TEXT("Add good %1 to narrow that: only %2 set one site’s threshold, and %3 are advisable."),
+        return {GOSSIP_TEXT("Add good %1 to narrow that: one site’s threshold rests on only %2, and %3 are advisable."),
                 arguments};
     }
-    return {GOSSIP_TEXT("Add good %1 to narrow that: only %2 set the threshold, and %3 are advisable."), arguments};
+    return {GOSSIP_TEXT("Add good %1 to narrow that: the threshold rests on only %2, and %3 are advisable."),
+            arguments};
 }
 
 /// Gives the range of expectedFalseAlarms() over all sites, and advises more good samples if few have set a threshold.
@@ -568,6 +569,10 @@ LocalizedText scopeEvidence(const Study& study)
 {
     Sentences sentences;
     sentences.add(GOSSIP_TEXT("The results hold only for products, equipment and defects like those in these data."));
+    if (study.data.goodClass && study.data.classes.size() > 2) {
+        sentences.add(
+            GOSSIP_TEXT("Only OK against NG is tested. The kind of defect that the model names may be wrong."));
+    }
     if (!study.scenario.dataset.import->crop.isWhole()) {
         sentences.add(GOSSIP_TEXT("The images are cropped, and the model sees no defect outside that area."));
     }

@@ -118,16 +118,16 @@ LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summar
 const char* undeliveredText(std::optional<DeliveryObstacle> obstacle)
 {
     if (obstacle == DeliveryObstacle::partition) {
-        return GOSSIP_TEXT("%1 of %2 messages were delivered, mainly because of a network partition.");
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because of a network partition.");
     }
     if (obstacle == DeliveryObstacle::crash) {
-        return GOSSIP_TEXT("%1 of %2 messages were delivered, mainly because their receivers had crashed.");
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because their receivers had crashed.");
     }
     if (obstacle == DeliveryObstacle::loss) {
-        return GOSSIP_TEXT("%1 of %2 messages were delivered, mainly because of message loss on the links.");
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because of message loss on the links.");
     }
     if (obstacle == DeliveryObstacle::delay) {
-        return GOSSIP_TEXT("%1 of %2 messages were delivered, mainly because the run ended while they were on "
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because the run ended while they were on "
                            "their way. Run for longer, or use faster links.");
     }
     return GOSSIP_TEXT("%1 of %2 messages were delivered.");

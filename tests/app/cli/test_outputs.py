@@ -133,7 +133,8 @@ class Outputs(unittest.TestCase):
     def assert_holds(self, row, values):
         """Each cell of a row of a CSV file equals the JSON value of the same name."""
         for column, cell in row.items():
-            value = values[column]
+            # A summary leaves out the detection rates unless they were measured.
+            value = values.get(column) if "detection_rate" in column else values[column]
             if value is None or isinstance(value, str):
                 self.assertEqual(cell, value or "", column)
             else:

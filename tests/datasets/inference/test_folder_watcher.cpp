@@ -303,7 +303,6 @@ void TestFolderWatcher::anAbandonedFileIsUnreadableAndNeverOk()
     const QByteArray baseline = encoded("jpeg");
     save("a.jpg", progressive.left(progressive.lastIndexOf("\xFF\xDA")));
     save("b.jpg", baseline.chopped(20) + QByteArray(5000, '\0'));
-    QVERIFY2(inBatch("camera/b.jpg").rejection.text.empty(), "the decoder alone must not notice");
     save("c.png", "");
     save("d.pgm", m_good.chopped(1));
     pass();

@@ -81,7 +81,7 @@ void TestSettingEffects::aValueChangesTheRunOrIsRefused()
     const QByteArray course = courseOf(scenario);
     // These name, measure or end a run, or choose data that these runs do not load.
     const QRegularExpression isPassive("^(name|protocol.id|clock|stop|evaluation|checkpoint|model.(init|backbone)|"
-                                       "dataset.(id|path|test_limit|train_limit|split.validation|import.good))");
+                                       "dataset.(id|path|test_limit|train_limit|split.(validation|fold)|import.good))");
     QStringList silent;
     for (const FieldInfo& field : editableFields(scenario)) {
         const QString path = QString::fromStdString(field.path);

@@ -49,7 +49,8 @@ void TestTypedSettings::namesNeedNoQuotationMarks()
     QFETCH(QString, typed);
     QFETCH(QStringList, columns);
     QStringList found;
-    for (const std::string& column : with("dataset.import.leave_out=" + typed.toStdString()).dataset.import->leaveOut) {
+    const Scenario scenario = with("dataset.import.leave_out=" + typed.toStdString());
+    for (const std::string& column : scenario.dataset.import->leaveOut) {
         found << QString::fromStdString(column);
     }
     QCOMPARE(found, columns);

@@ -92,7 +92,7 @@ void ImportPage::chooseFolder()
 {
     const QString path = QFileDialog::getExistingDirectory(this, tr("Choose a folder of images or tables"));
     if (!path.isEmpty()) {
-        m_session.openPath(path);
+        Q_EMIT folderChosen(path);
     }
 }
 

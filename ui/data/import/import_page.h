@@ -25,6 +25,8 @@ public:
 
 Q_SIGNALS:
     void failed(const QString& message);
+    /// Asks to open \p folder as if it had been dropped, because it may hold results instead of data.
+    void folderChosen(const QString& folder);
 
 private:
     QWidget* makeInvitation();

@@ -567,8 +567,9 @@ std::optional<std::string> ReviewScreen::askForSite(const std::vector<std::strin
     std::ranges::transform(sites, std::back_inserter(names), QString::fromStdString);
     const int filteredSite = std::max(0, int(names.indexOf(m_site->currentData().toString())));
     bool isAccepted = false;
-    const QString name = QInputDialog::getItem(this, tr("Site"), tr("From which site are they?"), names, filteredSite,
-                                               false, &isAccepted);
+    const QString question =
+        study().data.isTable ? tr("From which site are the rows that name none?") : tr("From which site are they?");
+    const QString name = QInputDialog::getItem(this, tr("Site"), question, names, filteredSite, false, &isAccepted);
     if (!isAccepted) {
         return std::nullopt;
     }

@@ -157,7 +157,8 @@ std::vector<RunTable::Column> RunTable::targetColumns() const
     const double target = shown.workload == Workload::training ? shown.effectiveTargetAccuracy() : 0.0;
     if (target <= 0.0) {
         const auto duration = [](const LabRun& run) {
-            return Cell{secondsText(run.totals().timeS, run.scenario.recordingEveryS), run.totals().timeS};
+            const double seconds = run.totals().timeS + (run.summary ? run.summary->dataUpload.seconds : 0.0);
+            return Cell{secondsText(seconds, run.scenario.recordingEveryS), seconds};
         };
         return {{tr("Time"), duration}};
     }

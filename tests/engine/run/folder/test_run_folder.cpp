@@ -215,7 +215,7 @@ void TestRunFolder::numbersReadBackExactlyAndUnmeasuredStaysEmpty()
     QCOMPARE(row["samples_per_second"], QString());
     const auto workers = readCsv(content("workers.csv"));
     QCOMPARE(workers.size(), 3);
-    QCOMPARE(workers[2].join('|'), QString("0.1|1|0|||0.125|0||0|1|-3|0.30000000000000004|0.02||"));
+    QCOMPARE(workers[2].join('|'), QString("0.1|1|0|||0.125|0||0|1|-3|0.30000000000000004|0.02|||"));
 }
 
 void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
@@ -229,7 +229,7 @@ void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
     QCOMPARE(events.size(), 3);
     QCOMPARE(events[1], (QStringList{"1.5", "slow", "3", "factor=2,by=\"person\"\nline"}));
     QCOMPARE(events[2], (QStringList{"2", "crash", QString::fromUtf8("工場"), ""}));
-    QCOMPARE(readCsv(content("groups.csv"))[1], (QStringList{"0.1", "Plant \"A\", north", "0 1", "0.5", "0.25"}));
+    QCOMPARE(readCsv(content("groups.csv"))[1], (QStringList{"0.1", "Plant \"A\", north", "0 1", "0.5", "0.25", ""}));
 }
 
 void TestRunFolder::exchangesNameTheServer()

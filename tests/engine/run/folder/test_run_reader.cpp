@@ -186,9 +186,11 @@ void TestRunReader::aFolderOfVersion3HasNoPayload()
     const MetricsRow& end = observedRun.summary.final.metrics;
     QVERIFY(end.payloadBytes > 0.0 && end.payloadBytes < double(end.bytesSent));
     QCOMPARE(readRunFolder(observedRun.folder)->records.back().metrics.payloadBytes, end.payloadBytes);
-    for (const char* table : {"metrics.csv", "exchanges.csv"}) {
+    const std::map<std::string, int> addedColumns{{"metrics.csv", 4}, {"exchanges.csv", 1}, {"workers.csv", 1}};
+    for (const auto& [table, count] : addedColumns) {
         QString text = QString::fromUtf8(contentOf(observedRun.folder + "/" + table));
-        observedRun.write(table, text.replace(QRegularExpression(",[^,\n]*\n"), "\n").toUtf8());
+        const QRegularExpression lastCells(QString("(,[^,\n]*){%1}\n").arg(count));
+        observedRun.write(table.c_str(), text.replace(lastCells, "\n").toUtf8());
     }
     observedRun.write("summary.json",
                       contentOf(observedRun.folder + "/summary.json").replace("payload_bytes", "unknown"));
@@ -300,7 +302,7 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
     QByteArray bytes = QByteArray::fromStdString(metricsTable().text({}));
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {
-        bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0,0\n";
+        bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0,0,,,\n";
     }
     observedRun.write("metrics.csv", bytes);
     const auto read = readRunFolder(observedRun.folder);
