@@ -21,6 +21,8 @@ DataSession::DataSession(DatasetLoader& loader, NodeSession& pcs)
 {
     connect(&m_import, &ImportSession::edited, &m_study, &StudySession::close);
     connect(&m_import, &ImportSession::changed, this, &DataSession::fitOfferAndData);
+    // The leader may resume between two polls, so that the approval is never seen to lapse.
+    connect(&m_study, &StudySession::pausedByLeader, this, [this] { m_seenApproval.clear(); });
     connect(&pcs, &NodeSession::changed, this, &DataSession::followPcs);
     connect(&pcs, &NodeSession::nodeChanged, this, &DataSession::forgetOffer);
 }

@@ -67,6 +67,10 @@ struct ClusterNodeStatus {
 /// values, so it stays there; see NodeStatus::ownFailure.
 LocalizedText sharedFailureText(const std::string& name, FailureKind kind);
 
+/// The error with which a member's study ends if the leader, %1, has paused it.
+inline constexpr const char* kPausedByLeader =
+    GOSSIP_TEXT("%1 is not running the study now. It goes on here if it is continued there.");
+
 /// Returns the node \p name among \p nodes. If there is none, the result has the state `absent`.
 ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const std::string& name);
 

@@ -570,9 +570,7 @@ std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& off
     if (!leader.offer && !leader.whyStudyEnded.text.empty()) {
         return Ending::finalFor(leader.whyStudyEnded);
     }
-    return Ending{.error =
-                      error(GOSSIP_TEXT("%1 is not running the study now. It goes on here if it is continued there."),
-                            {offer.members.front().name})};
+    return Ending{.error = error(kPausedByLeader, {offer.members.front().name})};
 }
 
 }  // namespace gossip::remote

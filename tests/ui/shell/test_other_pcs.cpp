@@ -329,10 +329,15 @@ private Q_SLOTS:
         takePart();
         QTRY_VERIFY_WITH_TIMEOUT(studyOf(nagoya()).progress().stage == StudySession::Progress::Stage::training,
                                  kPatienceMs);
+        // Nagoya's window misses the pause, as it does if the pause falls between two of its polls.
+        QSignalBlocker missingThePause(pcsOf(nagoya()));
         click(osaka(), "Cancel");
         QTRY_VERIFY_WITH_TIMEOUT(!studyOf(nagoya()).isActive(), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(pcsOf(nagoya()).status().approvedFolder.empty(), kPatienceMs);
         QVERIFY(QFile::remove(m_folder->filePath("nagoya.csv")));
         click(osaka(), "Resume");
+        QTRY_VERIFY_WITH_TIMEOUT(!pcsOf(nagoya()).status().approvedFolder.empty(), kPatienceMs);
+        missingThePause.unblock();
         QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), "Nagoya cannot read its data."), kPatienceMs);
         QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "nagoya.csv"), kPatienceMs);
         QVERIFY(!shows(osaka(), "nagoya.csv"));

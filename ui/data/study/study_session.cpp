@@ -149,6 +149,9 @@ void StudySession::showContents(Contents contents, const Result<Study>& outcome)
         m_folder.clear();
     }
     m_failure = outcome ? QString() : engineText(outcome.error());
+    if (!outcome && outcome.error().message.text == kPausedByLeader) {
+        Q_EMIT pausedByLeader();
+    }
     Q_EMIT changed();
 }
 

@@ -83,6 +83,7 @@ Q_SIGNALS:
     void replaced();  ///< The study has been closed, or another one started or opened. It is followed by changed().
     void changed();   ///< Anything but the progress may have changed.
     void progressed();
+    void pausedByLeader();  ///< The study has ended here, and waits for the leader to resume it.
 
 private:
     struct Contents {
