@@ -247,14 +247,21 @@ void appendWarningSentence(LocalizedText& text, const LocalizedText& sentence)
 std::optional<LocalizedText> columnsAssumption(const std::vector<Column>& columns)
 {
     std::vector<std::string> inputs;
+    std::vector<std::string> unused;
     for (const Column& column : columns) {
         if (column.isInput()) {
             inputs.push_back(column.name);
+        } else if (column.role == Column::Role::unused) {
+            unused.push_back(column.name);
         }
     }
     const auto label = std::ranges::find(columns, Column::Role::label, &Column::role);
     if (inputs.empty() || label == columns.end()) {
         return std::nullopt;
+    }
+    if (!unused.empty()) {
+        return LocalizedText{GOSSIP_TEXT("The model predicts the column \"%1\" from %2. It does not use %3."),
+                             {label->name, formatNameList(inputs), formatNameList(unused)}};
     }
     return LocalizedText{GOSSIP_TEXT("The model predicts the column \"%1\" from %2."),
                          {label->name, formatNameList(inputs)}};

@@ -155,6 +155,9 @@ void countNumberCell(CellSummary& summary, double number, double previous, bool 
     if (number > previous) {
         ++summary.rises;
     }
+    if (number - previous == 1.0) {
+        ++summary.risesByOne;
+    }
     if (number != std::floor(number)) {
         summary.hasFractions = true;
     }
@@ -236,8 +239,10 @@ bool CellSummary::isFreeText() const
 
 bool CellSummary::isRowCounter() const
 {
-    // A counter has gaps where rows were filtered out, and may start again in each file or on each day.
-    return numbers >= kMinCellsForEvidence && !hasFractions && 20 * rises >= 19 * (filled - 1);
+    const auto isNearlyAll = [this](std::size_t steps) { return 20 * steps >= 19 * (filled - 1); };
+    // A counter has gaps where rows were filtered out. A tool's wear keeps rising too, but repeats with the next tool.
+    const bool countsWithGaps = isNearlyAll(rises) && !hasFractions && !hasRepeats();
+    return numbers >= kMinCellsForEvidence && (isNearlyAll(risesByOne) || countsWithGaps);
 }
 
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column)

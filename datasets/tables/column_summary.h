@@ -34,7 +34,8 @@ struct CellSummary {
     std::size_t numericDates = 0;  ///< The numbers that can be read as a date, such as 19910108.
     std::size_t splitNames = 0;    ///< Counted only if the column has few values.
     std::size_t rises = 0;         ///< The numbers that are greater than the one before.
-    std::size_t runs = 0;          ///< The stretches of equal cells.
+    std::size_t risesByOne = 0;
+    std::size_t runs = 0;  ///< The stretches of equal cells.
     bool hasFractions = false;
     bool hasVerdicts = false;  ///< See holdsBothVerdicts().
 
@@ -44,7 +45,7 @@ struct CellSummary {
     [[nodiscard]] bool isFreeText() const;
     /// Returns true if most cells are dates. Numbers may look like one by chance, so nearly all of them must.
     [[nodiscard]] bool isDate() const { return 2 * dates > filled || 20 * numericDates > 19 * filled; }
-    /// Returns true for whole numbers of which nearly every one is greater than the one before.
+    /// Returns true if nearly every number is the one before it plus 1, or a greater whole number that is new.
     [[nodiscard]] bool isRowCounter() const;
     /// Returns true if more than a tenth of the cells repeat an earlier value.
     [[nodiscard]] bool hasRepeats() const { return 10 * distinct < 9 * filled; }

@@ -5452,7 +5452,7 @@
         <translation>出力するモデルは、全サンプルで学習し直したものです。</translation>
     </message>
     <message>
-        <source>A gain counts if its interval lies above 0 and reaches 5 points.</source>
+        <source>A gain counts if its interval lies above 0, and its upper end reaches 5 points.</source>
         <translation>信頼区間が0を上回り、上限が5ポイント以上のときに効果ありと判定します。</translation>
     </message>
     <message>
@@ -8464,6 +8464,14 @@
     <message>
         <source>Only OK against NG is tested. The kind of defect that the model names may be wrong.</source>
         <translation>評価したのはOKかNGかの判定だけです。モデルが示す不良の種類は誤っていることがあります。</translation>
+    </message>
+    <message>
+        <source>The model predicts the column &quot;%1&quot; from %2. It does not use %3.</source>
+        <translation>モデルは%2から列「%1」を予測します。%3は使いません。</translation>
+    </message>
+    <message>
+        <source>Gains are in the steadier miss rate, so they can differ from the gap between the bars.</source>
+        <translation>効果は安定した見逃し率で求めるため、棒グラフの差とは異なることがあります。</translation>
     </message>
 </context>
 <context>

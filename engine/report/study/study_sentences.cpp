@@ -491,7 +491,11 @@ LocalizedText gossipEvidence(const Study& study)
                                   "cannot tell a new kind from another product."),
                       gainWithInterval(*study.unseenGain));
     }
-    sentences.add(GOSSIP_TEXT("A gain counts if its interval lies above 0 and reaches 5 points."));
+    if (study.data.goodClass) {
+        sentences.add(
+            GOSSIP_TEXT("Gains are in the steadier miss rate, so they can differ from the gap between the bars."));
+    }
+    sentences.add(GOSSIP_TEXT("A gain counts if its interval lies above 0, and its upper end reaches 5 points."));
     return sentences.text();
 }
 

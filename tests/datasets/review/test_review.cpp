@@ -412,26 +412,27 @@ private Q_SLOTS:
 
     void newRowsGetTheModelOfTheSiteThatTheyName()
     {
-        QByteArray rows = "count,width,site,result\n";
+        QByteArray rows = "count,wear,width,site,result\n";
         for (int row = 0; row < 400; ++row) {
             const bool isDefect = row % 5 == 0;
             const bool isAtA = row % 2 == 0;
-            // The sites contradict each other, so each needs its own model. The counter has gaps.
+            // The sites contradict each other, so each needs its own model. Only the first column counts rows.
             const double width = (isDefect == isAtA ? 9.0 : 1.0) + row * 37 % 401 / 401.0;
-            rows += QByteArray::number(3 * row) + ',' + QByteArray::number(width) + (isAtA ? ",A," : ",B,") +
-                    (isDefect ? "NG\n" : "OK\n");
+            rows += QByteArray::number(3 * row) + ',' + QByteArray::number(row % 97 * 2) + ',' +
+                    QByteArray::number(width) + (isAtA ? ",A," : ",B,") + (isDefect ? "NG\n" : "OK\n");
         }
         study({{"parts.csv", rows}}, "/parts.csv");
-        QCOMPARE(m_study.data.warnings.assumptions.front().str(),
-                 std::string(R"(The model predicts the column "result" from "width".)"));
-        user_files::write(m_root->path(), {{"new.csv", "width,site\n9.5,A\n9.5,B\n1.5,B\n1.5,C\n"}});
+        QCOMPARE(
+            m_study.data.warnings.assumptions.front().str(),
+            std::string(R"(The model predicts the column "result" from "wear", "width". It does not use "count".)"));
+        user_files::write(m_root->path(), {{"new.csv", "wear,width,site\n90,9.5,A\n90,9.5,B\n90,1.5,B\n90,1.5,C\n"}});
         const StudyModel ofA{StudyArm::local, 0, m_study.defaultPoint()};
         const PredictedFiles files =
             orAbort(predictFiles(m_study, m_folder, {{ofA, {path("new.csv")}}}, [](double) { return true; }));
         std::multiset<std::string> answers;
         for (const PredictedSample& each : files.predictions.samples) {
             answers.insert(each.name + " " + each.site + " " + each.answer + (each.warning.text.empty() ? "" : "?"));
-            QCOMPARE(each.values.size(), std::size_t(1));
+            QCOMPARE(each.values.size(), std::size_t(2));
         }
         QCOMPARE(answers, (std::multiset<std::string>{"row 2 A NG", "row 3 B OK", "row 4 B NG", "row 5 C OK?"}));
     }
