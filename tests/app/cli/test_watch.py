@@ -115,14 +115,15 @@ class Watch(unittest.TestCase):
     def test_memory_stays_flat_and_waiting_is_cheap(self):
         process = self.start()
         resident_kb = []
-        for thousand in range(11):
+        for thousand in range(12):
             for number in range(1000):
                 save(f"{self.folder}/{thousand}-{number}.pgm")
             self.wait_for_rows(1000 * (thousand + 1))
             resident_kb.append(int(text_of(f"/proc/{process.pid}/status").split("RssAnon:")[1].split()[0]))
         # Sanitizers hold on to freed memory. Keeping just the image that each row shows would take 30 MB.
         if "san.so" not in text_of(f"/proc/{process.pid}/maps"):
-            self.assertLess(resident_kb[-1] - resident_kb[0], 3000, resident_kb)
+            # The heap reaches its working size during the first 2,000 images, so the next 10,000 are measured.
+            self.assertLess(resident_kb[-1] - resident_kb[1], 3000, resident_kb)
 
         def cpu_seconds():
             return sum(map(int, text_of(f"/proc/{process.pid}/stat").split()[13:15])) / os.sysconf("SC_CLK_TCK")
