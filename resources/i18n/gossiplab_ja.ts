@@ -5556,8 +5556,8 @@
         <translation>%1はフォルダーで、モデルではありません。先にモデルをファイルに出力してください：%2</translation>
     </message>
     <message>
-        <source>This model has no settings for other sites.</source>
-        <translation>このモデルには、ほかの拠点用の設定がありません。</translation>
+        <source>--site has no effect, because this model has no settings for other sites.</source>
+        <translation>このモデルには、ほかの拠点用の設定がないため、--siteは使えません。</translation>
     </message>
     <message>
         <source>Each site has its own settings for this model. Choose one of %1 with --site.</source>

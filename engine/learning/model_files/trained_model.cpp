@@ -189,7 +189,7 @@ Result<void> selectSite(TrainedModel& model, const std::string& site)
         return {};
     }
     if (names.size() < 2) {
-        return error(GOSSIP_TEXT("This model has no settings for other sites."));
+        return error(GOSSIP_TEXT("--site has no effect, because this model has no settings for other sites."));
     }
     return error(GOSSIP_TEXT("Each site has its own settings for this model. Choose one of %1 with --site."),
                  {formatNameList(names)});
