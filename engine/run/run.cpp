@@ -162,13 +162,18 @@ const Scenario& Run::scenario() const
 }
 
 Result<TrainedModel> Run::trainedModel(ModelChoice choice)
-{
+try {
     return m_engine->models().trainedModel(choice);
+} catch (const std::exception&) {
+    return errorOfCurrentException();
 }
 
-Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
+Result<void> Run::exportModel(const std::string& path, ModelChoice choice, const std::string& site)
 try {
-    GOSSIP_TRY_ASSIGN(const TrainedModel model, trainedModel(choice));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, trainedModel(choice));
+    if (!site.empty()) {
+        GOSSIP_TRY(selectSite(model, site));
+    }
     return writeModel(model, path);
 } catch (const std::exception&) {
     return errorOfCurrentException();

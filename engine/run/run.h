@@ -166,7 +166,8 @@ public:
     /// input, and for the files that are written beside it.
     /// During a run, the workers keep training, and each one's parameters are copied between two of its updates. Each
     /// write is atomic: a partial file never appears.
-    Result<void> exportModel(const std::string& path, ModelChoice choice);
+    /// \param site  If not empty, the model is set to this site; see selectSite().
+    Result<void> exportModel(const std::string& path, ModelChoice choice, const std::string& site = {});
     Result<TrainedModel> trainedModel(ModelChoice choice);  ///< Returns what exportModel() would write.
     /// Evaluates a model on the test images, with its parameters copied as exportModel() does. Fails for workloads
     /// without images and if `progress` cancels.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_model.h"
 
-#include "engine/learning/model_files/model_export.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/report/export/run_export.h"
 
@@ -38,11 +37,7 @@ Result<std::vector<LocalizedText>> RunModel::save(const std::string& path, const
     if (!m_engine) {
         return exportFolder(m_folder, path, m_choice, {}, {site});
     }
-    GOSSIP_TRY_ASSIGN(TrainedModel model, m_engine->trainedModel(m_choice));
-    if (!site.empty()) {
-        GOSSIP_TRY(selectSite(model, site));
-    }
-    GOSSIP_TRY(writeModel(model, path));
+    GOSSIP_TRY(m_engine->exportModel(path, m_choice, site));
     return std::vector<LocalizedText>();
 }
 
