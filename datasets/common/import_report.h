@@ -43,7 +43,8 @@ struct ImportReport {
     std::vector<std::string> sites;         ///< Empty if the data name none.
     std::vector<SizeReport> sizes;          ///< Image sizes after cropping and before scaling, most frequent first.
     std::vector<Sample> samples;
-    std::vector<Question> questions;  ///< Those that are open; the ones that block come first.
+    /// Those that are open. The one about a table's class column comes first, and then the ones that block.
+    std::vector<Question> questions;
     /// At most one per kind, the most harmful first. No more than kMaxShownWarnings are shown at once.
     std::vector<DataWarning> warnings;
     Scenario proposal;  ///< A scenario that is ready to run; see proposeScenario().

@@ -99,7 +99,7 @@ struct Layout {
 /// Something that only the user can know. A question is asked until the settings answer it.
 /// To block means that the question is listed in DataWarnings::toFix; a safe one is only listed as an assumption.
 struct Question {
-    enum class Kind { classes, sites, goodClass, timeOrder, part, masks, similarImages, leak, format };
+    enum class Kind { classColumn, classes, sites, goodClass, timeOrder, part, masks, similarImages, leak, format };
     struct Choice {
         LocalizedText label;                ///< The text of the button.
         std::vector<std::string> settings;  ///< As for `--set`: each has the form KEY=VALUE.

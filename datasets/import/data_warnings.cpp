@@ -277,7 +277,10 @@ void finishReport(ImportReport& report, bool hasGivenTest)
     addNoCommonClassWarning(report);
     addCopiedSiteWarning(report);
     report.warnings = joinByKind(std::move(report.warnings));
-    std::ranges::stable_sort(report.questions, {}, &Question::isSafe);
+    // Most other questions about a table depend on which of its columns holds the class.
+    std::ranges::stable_sort(report.questions, {}, [](const Question& question) {
+        return std::pair(question.kind != Question::Kind::classColumn, question.isSafe);
+    });
     report.summary = summarizeReport(report);
 }
 
@@ -311,8 +314,9 @@ DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec)
         }
     }
     if (!spec.import->confirmed.empty()) {
-        warnings.assumptions.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
-                                        {formatNameList(spec.import->confirmed)}});
+        warnings.assumptions.push_back(
+            {GOSSIP_TEXT("You have confirmed that the model may use these columns as they are: %1."),
+             {formatNameList(spec.import->confirmed)}});
     }
     return warnings;
 }

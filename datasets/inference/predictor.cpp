@@ -403,6 +403,9 @@ SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& 
     if (!prepared.siteNames.empty()) {
         prediction.site = prepared.siteNames[number];
     }
+    if (!prepared.classNames.empty()) {
+        prediction.trueClass = prepared.classNames[number];
+    }
     if (number == 0) {
         prediction.fileNotes = prepared.notes;
     }

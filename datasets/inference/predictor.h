@@ -38,6 +38,7 @@ struct SamplePrediction {
     std::vector<std::uint8_t> heatMap = {};  ///< The result of withHeatMap(); empty if the model gives none.
     std::uint64_t contentHash = 0;           ///< See Sample::contentHash. It is 0 for a row.
     std::string site = {};                   ///< The site that a row names, if it has a cell for that.
+    std::string trueClass = {};              ///< The class that a row names, likewise.
     std::vector<float> values = {};          ///< A row as the model receives it.
 };
 

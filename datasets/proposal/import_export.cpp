@@ -28,8 +28,9 @@ struct EnumNames<datasets::SourceKind> {
 template <>
 struct EnumNames<datasets::Question::Kind> {
     using enum datasets::Question::Kind;
-    static constexpr std::array<std::pair<datasets::Question::Kind, const char*>, 9> kAll{
-        {{classes, "classes"},
+    static constexpr std::array<std::pair<datasets::Question::Kind, const char*>, 10> kAll{
+        {{classColumn, "class_column"},
+         {classes, "classes"},
          {sites, "sites"},
          {goodClass, "good_class"},
          {timeOrder, "time_order"},

@@ -99,6 +99,13 @@ void labelByFileNames(std::span<PredictedSample> images, datasets::ImagePaths pa
 
 }  // namespace
 
+void labelByCells(std::span<PredictedSample> rows, const KnownLabels& known)
+{
+    for (PredictedSample& row : rows) {
+        row.label = labelStatedBy(datasets::cleanName(row.label), known).value_or("");
+    }
+}
+
 void labelByFolders(std::span<PredictedSample> images, const KnownLabels& known)
 {
     // The folders that state a label show on which levels the class folders lie. Their neighbors are classes, too.

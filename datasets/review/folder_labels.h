@@ -21,4 +21,8 @@ struct KnownLabels {
 /// - The study's pattern for file names takes precedence where it finds a known class.
 void labelByFolders(std::span<PredictedSample> images, const KnownLabels& known);
 
+/// Replaces the label of each of the new \p rows, which is the cell of its class column, by the known class that it
+/// names. A row with any other cell gets no label, because a new spelling of "good" must not count as a defect.
+void labelByCells(std::span<PredictedSample> rows, const KnownLabels& known);
+
 }  // namespace gossip

@@ -136,6 +136,18 @@ std::vector<std::string> Review::classes() const
     return names;
 }
 
+std::string Review::titleOf(const std::string& className) const
+{
+    const bool isNumber = !className.empty() && className.find_first_not_of("-0123456789") == std::string::npos;
+    if (!isNumber) {
+        return className;
+    }
+    if (!m_data.goodClass) {
+        return "“" + className + "”";
+    }
+    return (className == goodClassOf(m_data) ? "OK “" : "NG “") + className + "”";
+}
+
 /// Returns the last two levels of a sample's folder, such as "B/crack", which suffice to tell the folders apart.
 std::string Review::folderOf(std::size_t index) const
 {
@@ -250,21 +262,39 @@ RepeatComparison::Counts Review::trial() const
     return countMistakes(labeled, goodClassOf(m_data));
 }
 
+Review::Verdicts Review::newVerdicts() const
+{
+    std::set<std::uint64_t> parts;
+    std::set<std::uint64_t> rejected;
+    for (std::size_t i = m_studied; i < m_predictions.samples.size(); ++i) {
+        if (!isNew(i)) {
+            continue;
+        }
+        parts.insert(sample(i).part);
+        if (sample(i).answer != goodClassOf(m_data)) {
+            rejected.insert(sample(i).part);
+        }
+    }
+    return {.rejected = rejected.size(), .judged = parts.size()};
+}
+
 std::string Review::csv(std::span<const std::size_t> indices) const
 {
-    std::string text = csvHeader({"sample", "site", "class", "model", "score", "threshold", "warning"});
+    std::string text = csvHeader({"sample", "site", "class", "model", "verdict", "score", "threshold", "warning"});
     for (const std::size_t i : indices) {
         const PredictedSample& each = sample(i);
         const std::string name = each.source.empty() ? each.name : locationOf(i).path();
+        std::string verdict;
         std::string score;
         std::string threshold;
         if (!each.answer.empty()) {
             score = formatShortest(each.score);
             if (m_data.goodClass) {
+                verdict = each.answer == goodClassOf(m_data) ? "OK" : "NG";
                 threshold = formatShortest(each.threshold);
             }
         }
-        for (const std::string& cell : {name, each.site, labelOf(i), each.answer, score, threshold}) {
+        for (const std::string& cell : {name, each.site, labelOf(i), each.answer, verdict, score, threshold}) {
             text += csvField(cell) + ",";
         }
         text += csvField(each.warning.str()) + "\n";
@@ -343,9 +373,11 @@ Result<void> Review::undo()
 
 Result<std::size_t> Review::addNew(PredictedSamples added)
 {
-    if (!m_data.isTable) {
-        KnownLabels known{classes(), goodClassOf(m_data), {}, *m_dataset.import};
-        std::ranges::transform(m_data.sites, std::back_inserter(known.sites), &SiteCounts::name);
+    KnownLabels known{classes(), goodClassOf(m_data), {}, *m_dataset.import};
+    std::ranges::transform(m_data.sites, std::back_inserter(known.sites), &SiteCounts::name);
+    if (m_data.isTable) {
+        labelByCells(added.samples, known);
+    } else {
         labelByFolders(added.samples, known);
     }
     std::map<std::uint64_t, std::size_t> places;  // The index of each sample, by its content.

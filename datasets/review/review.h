@@ -38,6 +38,8 @@ public:
     [[nodiscard]] const std::string& labelOf(std::size_t index) const;
     /// Returns the good class, the study's other classes, and the kinds that the user or a new folder has named.
     [[nodiscard]] std::vector<std::string> classes() const;
+    /// Returns how a class is shown. A bare number, such as the 1 of a column "Failure", is preceded by OK or NG.
+    [[nodiscard]] std::string titleOf(const std::string& className) const;
     /// Returns the folders that hold new samples. A user who has sorted them can then label a folder at once.
     [[nodiscard]] std::vector<std::string> newFolders() const;
 
@@ -46,7 +48,13 @@ public:
     /// Returns the length of that list. An outcome is counted in parts, as in the study's result.
     [[nodiscard]] std::size_t count(const ReviewFilter& filter) const;
     [[nodiscard]] CorrectionCounts correctionCounts() const;
-    /// Returns the exported model's mistakes on the new images that have a label, counted in parts.
+    struct Verdicts {
+        std::size_t rejected = 0;
+        std::size_t judged = 0;
+    };
+    /// Counts the new parts, and those that the exported model rejects. The study must have a good class.
+    [[nodiscard]] Verdicts newVerdicts() const;
+    /// Returns the exported model's mistakes on the new samples that have a label, counted in parts.
     [[nodiscard]] RepeatComparison::Counts trial() const;
     [[nodiscard]] std::string csv(std::span<const std::size_t> indices) const;
 
@@ -56,9 +64,10 @@ public:
     [[nodiscard]] bool canUndo() const { return !m_history.empty(); }
     Result<void> undo();  ///< Takes back the latest correct() since addNew(), of which there must be one.
     /// Adds the result of predictFiles(), except for the study's own images. An image that is known gets its new
-    /// answer. Images get their labels from labelByFolders(), but join the next study only once correct() has confirmed
-    /// them. They are shown even if they cannot be stored, because nothing of the user's is lost with them.
-    /// \return The number of images that were skipped, because the study has them already.
+    /// answer. Rows get their labels from labelByCells(). Images get theirs from labelByFolders(), but join the next
+    /// study only once correct() has confirmed them. They are shown even if they cannot be stored, because nothing of
+    /// the user's is lost with them. \return The number of images that were skipped, because the study has them
+    /// already.
     Result<std::size_t> addNew(PredictedSamples added);
 
 private:

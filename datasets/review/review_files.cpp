@@ -38,11 +38,12 @@ ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::u
     return {ReviewImages::Original::State::present, preprocessing.shape, std::move(pixels)};
 }
 
-/// Returns a sample with only the members that hold the model's answer.
+/// Returns a sample with only the members that \p prediction gives.
 PredictedSample sampleWithAnswer(const datasets::SamplePrediction& prediction, const ModelFile& model)
 {
     const auto label = std::size_t(prediction.answer.label);
     PredictedSample sample{.name = {},
+                           .label = prediction.trueClass,
                            .answer = model.classNames()[label],
                            .heat = prediction.answer.heat,
                            .values = prediction.values,
@@ -128,6 +129,9 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         PredictedSample sample = sampleWithAnswer(each, *compiled);
         const bool isTableRow = each.row > 0;
         sample.site = each.site.empty() ? study.data.sites[site].name : each.site;
+        if (!isTableRow || std::ranges::count(study.data.sites, each.site, &SiteCounts::name) == 0) {
+            result.usesSiteOfBatch = true;
+        }
         if (isTableRow) {
             sample.name = "row " + std::to_string(each.row);
             sample.source = path;

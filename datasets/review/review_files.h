@@ -14,6 +14,7 @@ namespace gossip {
 struct PredictedFiles {
     PredictedSamples predictions;
     std::vector<LocalizedText> problems;  ///< One for each file or row that cannot be classified, and for each note.
+    bool usesSiteOfBatch = false;         ///< False if every sample is a row that names one of the study's sites.
 };
 
 /// Groups \p paths by their site. A path belongs to a site if one of its last three components has that site's name,

@@ -276,7 +276,7 @@ void RoleChooser::proposeLabel()
     if (candidates.size() == 1 || hasOneClearName) {
         return;
     }
-    Question question{.kind = Question::Kind::classes,
+    Question question{.kind = Question::Kind::classColumn,
                       .text = {GOSSIP_TEXT("Which column holds the class?"), {}},
                       .detail = {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
                       .choices = {}};

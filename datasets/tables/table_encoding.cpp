@@ -148,6 +148,9 @@ Result<TablePreprocessing> fitTablePreprocessing(const TableRows& rows, const Co
     if (site && (!isShared || !options.siteColumn.empty())) {
         encoding.siteColumn = rows.columns()[*site];
     }
+    if (!isShared || !options.labelColumn.empty()) {
+        encoding.labelColumn = rows.columns()[*roles.find(Column::Role::label)];
+    }
     const std::optional<std::size_t> product = roles.find(Column::Role::product);
     if (product) {
         encoding.productColumn = rows.columns()[*product];

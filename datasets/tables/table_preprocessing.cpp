@@ -69,6 +69,7 @@ try {
     preprocessing.decimal = document.value("decimal", ".") == "," ? "," : ".";
     preprocessing.siteColumn = document.value("site_column", "");
     preprocessing.productColumn = document.value("product_column", "");
+    preprocessing.labelColumn = document.value("label_column", "");
     if (document.contains("header_row")) {
         preprocessing.headerRow = int(std::min<std::uint64_t>(jsonUnsigned(document["header_row"]), kMaxCsvRows));
     }
@@ -136,6 +137,9 @@ std::string toJson(const TablePreprocessing& preprocessing)
     }
     if (!preprocessing.productColumn.empty()) {
         document["product_column"] = preprocessing.productColumn;
+    }
+    if (!preprocessing.labelColumn.empty()) {
+        document["label_column"] = preprocessing.labelColumn;
     }
     return document.dump();
 }

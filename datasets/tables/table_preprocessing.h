@@ -54,13 +54,14 @@ struct FeatureColumn {
 ///      "columns": [{"name": "Torque", "usual": 40.1},
 ///                  {"name": "Type", "categories": ["H", "L", "M"], "others": false, "usual": 1}]}
 ///
-/// Where they apply, a column also has "offset", and the table "site_column" and "product_column".
+/// Where they apply, a column also has "offset", and the table "site_column", "product_column" and "label_column".
 struct TablePreprocessing {
     std::vector<FeatureColumn> columns;
     std::string decimal = ".";       ///< Applies to a new file only if its own decimal sign is ambiguous.
     int headerRow = 1;               ///< Applies to a new file only if its first row does not name the columns.
     std::string siteColumn = {};     ///< Empty if there is none. A new file need not have it.
     std::string productColumn = {};  ///< One of `columns`, or empty.
+    std::string labelColumn = {};    ///< A new file that has it can be checked against its classes.
 
     [[nodiscard]] std::size_t width() const;  ///< Number of values per sample.
 };

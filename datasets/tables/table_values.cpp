@@ -121,6 +121,9 @@ public:
             if (const std::optional<std::size_t> place = m_table.columnNamed(m_encoding.siteColumn)) {
                 m_rows.siteNames.emplace_back(m_table.cell(row, *place));
             }
+            if (const std::optional<std::size_t> place = m_table.columnNamed(m_encoding.labelColumn)) {
+                m_rows.classNames.emplace_back(m_table.cell(row, *place));
+            }
             // Only a study's model has sites. Any other has one set of statistics for all rows.
             if (defaultSite == training.sites.end()) {
                 appendValues(row, training);

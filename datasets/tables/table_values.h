@@ -35,6 +35,7 @@ struct PreparedRows {
     std::vector<LocalizedText> notes = {};  ///< About the whole file, such as which of its sheets is read.
     std::vector<const SiteCalibration*> sites = {};  ///< Pointers into InputStatistics::sites; empty without sites.
     std::vector<std::string> siteNames = {};         ///< The cells of the site column; empty if the table has none.
+    std::vector<std::string> classNames = {};        ///< The same for the class column.
 };
 
 /// Encodes the rows of another table exactly like the training data, one sample per row and in order. The format is

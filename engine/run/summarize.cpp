@@ -192,21 +192,11 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
 void accountForTransfers(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
     const Scenario& scenario = setup.scenario;
-    if (setup.data && !isLocalOnly(scenario)) {
-        const std::vector<SiteNorms>& sites = setup.data->dataset->siteNorms;
-        if (!sites.empty() && sites.front().gaussian) {
-            const auto features = int(sites.front().gaussian->scaling.mean.size());
-            const int senders = std::min(int(sites.size()), scenario.workers.count);
-            summary.dataUpload = gaussianPooling(scenario.network, senders, features);
-        }
-    }
-    // Centralized training does not return here, because its single worker neither counts as local-only nor has a
-    // server.
-    if (!setup.data || !history.needsAveraging) {
+    if (!setup.data) {
         return;
     }
-    if (isCentralized(scenario.protocol)) {
-        summary.dataUpload = dataUpload(scenario.network, *setup.data->dataset);
+    summary.dataUpload = transferBeforeTraining(scenario, *setup.data->dataset);
+    if (!history.needsAveraging || isCentralized(scenario.protocol)) {
         return;
     }
     summary.averagedWorkers = history.largestIsland;

@@ -69,9 +69,20 @@ public:
         }
     }
 
-    /// Adds to the sums of one replicate. A defect counts as missed by the share of the rates from 0.5 to 1.5 times
-    /// \p rate at which it passes, which is steadier than a count at one threshold.
-    void addTo(double* sums, std::size_t arm, const std::vector<double>& partWeights, double rate) const
+    /// Adds the plain count of the mistakes at \p rate to the sums of the estimate.
+    void addCountTo(double* sums, std::size_t arm, const StudyData& data, double rate) const
+    {
+        const double threshold = thresholdFor(rate, goodScores());
+        for (const std::size_t i : m_tested) {
+            const double error = isMistake(data, m_outputs[i], m_site.labels[i], threshold) ? 1.0 : 0.0;
+            addError(sums, arm, i, error, 1.0);
+        }
+    }
+
+    /// Adds to the sums of one replicate. The bootstrap of a quantile needs smoothing (Hall, DiCiccio and Romano,
+    /// Annals of Statistics 17, 1989), so a defect counts as missed by the share of the rates from 0.5 to 1.5 times \p
+    /// rate at which it passes.
+    void addReplicateTo(double* sums, std::size_t arm, const std::vector<double>& partWeights, double rate) const
     {
         std::vector<double> topWeights{0.0};  // Entry n is the weight of the n good samples with the highest scores.
         for (const std::size_t i : m_good) {
@@ -80,11 +91,8 @@ public:
         const auto good = double(m_good.size());
         for (std::size_t k = 0; k < m_tested.size(); ++k) {
             const std::size_t i = m_tested[k];
-            const double weight = partWeights[m_site.parts[i]];
-            double* ofClass = sums;
             double error = 0.0;
             if (m_good.empty()) {  // There is no good class, so the output is a class and not a score.
-                ofClass += m_site.labels[i] * kSumsPerClass;
                 error = m_outputs[i] == m_site.labels[i] ? 0.0 : 1.0;
             } else {
                 // This is the false-alarm rate from which the threshold lies below the defect's score. The j-th highest
@@ -95,25 +103,21 @@ public:
                 // Of the rates from 0.5 r to 1.5 r, the share (rateToCatch - 0.5 r) / r is too low to catch the defect.
                 error = std::clamp(rateToCatch / actualFalseAlarmRate(rate, m_good.size()) - 0.5, 0.0, 1.0);
             }
-            ofClass[arm] += error * weight;
-            if (arm == kLocalIndex) {  // All arms test the same samples, so one of them counts the weight.
-                ofClass[kTestedIndex] += weight;
-            }
+            addError(sums, arm, i, error, partWeights[m_site.parts[i]]);
         }
     }
 
     /// Returns the plain, unweighted results at each of the study's false-alarm rates.
     [[nodiscard]] SiteCurve result(const Study& study) const
     {
-        std::vector<double> goodScores;
         std::vector<double> scores;  // Those that set the thresholds of the export.
         for (const std::size_t i : m_good) {
-            goodScores.push_back(m_outputs[i]);
             if (study.exportedFold() == kAllData || m_site.folds[i] == study.exportedFold()) {
                 scores.push_back(m_outputs[i]);
             }
         }
-        const auto mistakesAt = [&](double rate) { return countMistakes(study.data, thresholdFor(rate, goodScores)); };
+        const std::vector<double> allScores = goodScores();
+        const auto mistakesAt = [&](double rate) { return countMistakes(study.data, thresholdFor(rate, allScores)); };
         SiteCurve site;
         site.thresholdSamples = std::uint32_t(scores.size());
         site.mistakes = mistakesAt(study.falseAlarmRate);
@@ -129,6 +133,24 @@ public:
     }
 
 private:
+    [[nodiscard]] std::vector<double> goodScores() const
+    {
+        std::vector<double> scores;
+        for (const std::size_t i : m_good) {
+            scores.push_back(m_outputs[i]);
+        }
+        return scores;
+    }
+
+    void addError(double* sums, std::size_t arm, std::size_t sample, double error, double weight) const
+    {
+        double* ofClass = m_good.empty() ? sums + m_site.labels[sample] * kSumsPerClass : sums;
+        ofClass[arm] += error * weight;
+        if (arm == kLocalIndex) {  // All arms test the same samples, so one of them counts the weight.
+            ofClass[kTestedIndex] += weight;
+        }
+    }
+
     /// Returns the share of missed defects or, without a good class, the mean share of mistakes in the classes.
     [[nodiscard]] double errorOf(const StudyData& data, const std::vector<std::uint32_t>& mistakes) const
     {
@@ -191,7 +213,7 @@ struct PairedTest {
         }
     }
 
-    /// Returns the sums of all replicates. The first weights every part by 1, and the others by exponential draws.
+    /// Returns the sums of all replicates. The first is a plain count, and the others weight the parts at random.
     [[nodiscard]] TestSums sums(const StudyData& data, std::size_t allParts, double rate, std::uint64_t seed) const
     {
         if (parts.empty()) {
@@ -199,15 +221,18 @@ struct PairedTest {
         }
         const std::size_t stride = scoredClasses(data) * kSumsPerClass;
         TestSums all{std::vector<double>(kReplicates * stride), std::uint32_t(parts.size())};
+        for (std::size_t i = 0; i < models.size(); ++i) {
+            models[i].addCountTo(all.values.data(), i % kStudyArms.size(), data, rate);
+        }
         RandomStream random(seed, RandomPurpose::noise, 0);
-        std::vector<double> weights(allParts, 1.0);
-        for (std::size_t replicate = 0; replicate < kReplicates; ++replicate) {
-            for (std::size_t i = 0; i < models.size(); ++i) {
-                models[i].addTo(&all.values[replicate * stride], i % kStudyArms.size(), weights, rate);
-            }
+        std::vector<double> weights(allParts);
+        for (std::size_t replicate = 1; replicate < kReplicates; ++replicate) {
             // For a uniform u, -log(1 - u) is exponential. Divided by their sum, such draws are the Dirichlet weights
             // of the Bayesian bootstrap. summarizeTest() divides only after all sites have been added up.
             std::ranges::generate(weights, [&random] { return -std::log1p(-random.uniform()); });
+            for (std::size_t i = 0; i < models.size(); ++i) {
+                models[i].addReplicateTo(&all.values[replicate * stride], i % kStudyArms.size(), weights, rate);
+            }
         }
         return all;
     }
@@ -372,6 +397,11 @@ bool isClearGain(const Estimate& gain)
     return gain.interval->low > 0.0 && gain.interval->high >= kWorthwhileGain;
 }
 
+bool hasSiteThatGainsMuch(const Study& study)
+{
+    return std::ranges::any_of(study.sitesWithLargeGap(), [](const SiteGap& gap) { return gap.together < gap.alone; });
+}
+
 /// The first condition that applies decides; see "The verdict" in resources/docs/comparisons.md.
 /// \param lenient  The test at 20 % false alarms.
 StudyVerdict verdictOf(const Study& study, const TestEstimates& lenient)
@@ -398,7 +428,8 @@ StudyVerdict verdictOf(const Study& study, const TestEstimates& lenient)
     if (study.unseenGain && isClearGain(*study.unseenGain) && bestOwnGain > -kWorthwhileGain) {
         return StudyVerdict::togetherForUnseenKinds;
     }
-    if (bestOwnGain < kWorthwhileGain && !data.lacksConsent()) {
+    // Nor is it advised if the mean hides a site that needs the others.
+    if (bestOwnGain < kWorthwhileGain && !data.lacksConsent() && !hasSiteThatGainsMuch(study)) {
         return StudyVerdict::local;
     }
     return StudyVerdict::open;
@@ -497,8 +528,11 @@ bool conclude(Study& study, const std::vector<SiteStatistics>& statistics)
     }
     study.ownGain = own->gain;
     study.unseenGain = unseen ? std::optional(unseen->gain) : std::nullopt;
+    if (!study.isConsistent()) {
+        return false;
+    }
     study.verdict = verdictOf(study, *lenient);
-    return study.isConsistent();
+    return true;
 }
 
 }  // namespace gossip::study

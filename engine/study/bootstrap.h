@@ -32,7 +32,7 @@ struct SiteOutputs {
 };
 
 /// The weighted errors of each arm and then the weight that was tested, by replicate and class. All kinds of defect
-/// count as one class, and the first replicate is the estimate. It is empty if nothing was tested.
+/// count as one class, and the first replicate is the plain count. It is empty if nothing was tested.
 /// The layout of `values` is [replicate][class][local, gossip, centralized, tested].
 struct TestSums {
     std::vector<double> values;

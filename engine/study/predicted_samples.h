@@ -19,7 +19,7 @@ struct PredictedSample {
     std::string site = {};
     std::uint64_t part = 0;   ///< Equal for the views of one part, and otherwise unique.
     int fold = -1;            ///< The fold that has tested it, or -1 without cross-validation.
-    std::string label = {};   ///< A new image has one only if its folder states it.
+    std::string label = {};   ///< A new sample has one only if its folder or its row states it.
     std::string answer = {};  ///< The class that the model says. It is empty if the sample was not tested.
     /// The log-odds of a defect or, without a good class, the probability of the answer.
     double score = 0.0;

@@ -4,6 +4,7 @@
 #include "engine/learning/nn/model_catalog.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <set>
 
@@ -197,6 +198,31 @@ std::vector<KindResult> Study::missesByKind(StudyArm which) const
     }
     std::ranges::stable_sort(kinds, std::greater(), [](const KindResult& kind) { return kind.missed / kind.tested; });
     return kinds;
+}
+
+std::vector<SiteGap> Study::sitesWithLargeGap() const
+{
+    constexpr double kMinDefects = 5.0;
+    constexpr double kMinShare = 0.1;
+    std::vector<SiteGap> gaps;
+    if (!hasSites() || !data.goodClass) {
+        return gaps;
+    }
+    for (std::size_t site = 0; site < data.sites.size(); ++site) {
+        if (!data.isScored(site)) {
+            continue;
+        }
+        const auto missedBy = [&](StudyArm which) {
+            return std::round(arm(which)->bySite[site].curve[defaultPoint()].error * data.defects(site));
+        };
+        const SiteGap gap{.site = site, .alone = missedBy(StudyArm::local), .together = missedBy(StudyArm::gossip)};
+        if (std::abs(gap.alone - gap.together) >= std::max(kMinDefects, kMinShare * data.defects(site))) {
+            gaps.push_back(gap);
+        }
+    }
+    const auto gainOf = [this](const SiteGap& gap) { return (gap.alone - gap.together) / data.defects(gap.site); };
+    std::ranges::stable_sort(gaps, std::greater(), gainOf);
+    return gaps;
 }
 
 std::optional<double> Study::costAt(StudyArm which, std::size_t point) const

@@ -99,7 +99,7 @@ struct SiteCurve {
     data::HeatScale heatScale = {};
 };
 
-/// The errors of one arm, with 95 % intervals.
+/// The errors of one arm as they were counted, with 95 % intervals.
 struct StudyArmResult {
     Estimate own;                    ///< Of each site's model on the parts of that site.
     std::optional<Estimate> unseen;  ///< On the kinds that a site lacks, on the parts of the sites that have them.
@@ -135,6 +135,13 @@ struct KindResult {
     std::string name;
     double missed = 0.0;
     double tested = 0.0;
+};
+
+/// The defects that one site misses with its own model and with the shared one.
+struct SiteGap {
+    std::size_t site = 0;
+    double alone = 0.0;
+    double together = 0.0;
 };
 
 /// The user's network, and how long one training of the shared model would take between real PCs on it.
@@ -188,6 +195,9 @@ struct Study {
     [[nodiscard]] OperatingPoint overAllSites(StudyArm which, std::size_t point) const;
     /// Returns the tested kinds of defect or, without a good class, the classes. The largest share missed comes first.
     [[nodiscard]] std::vector<KindResult> missesByKind(StudyArm which) const;
+    /// Returns the sites whose two counts differ by at least five defects and ten points. The one that gains most comes
+    /// first. There are none without sites or without a good class.
+    [[nodiscard]] std::vector<SiteGap> sitesWithLargeGap() const;
     /// Returns the yearly cost of errors if the prices suffice. It counts one more missed defect than was seen.
     [[nodiscard]] std::optional<double> costAt(StudyArm which, std::size_t point) const;
     /// Returns the point with the lowest costAt(), or defaultPoint() if none is cheaper.

@@ -57,8 +57,7 @@ Scenario firstFoldScenario(const Scenario& scenario, std::optional<double> false
     }
     if (fold.stop.steps > 0) {
         constexpr double kEvaluations = 50.0;
-        const double durationS = double(fold.stop.steps) / fold.workers.count * fold.workers.stepMs / 1000.0;
-        fold.evaluation.everyS = durationS / kEvaluations;
+        fold.evaluation.everyS = secondsOfSteps(fold) / kEvaluations;
     }
     return fold;
 }
@@ -77,6 +76,11 @@ std::optional<Scenario> firstFoldScenario(const Study& study)
     network.stepMs = study.network->stepMs;  // At that pace, the Lab's workers need not skip messages either.
     const Result<ScenarioDocument> onNetwork = ScenarioDocument(fold).with(settingsFor(network, fold));
     return onNetwork ? onNetwork->scenario() : fold;
+}
+
+double secondsOfSteps(const Scenario& fold)
+{
+    return double(fold.stop.steps) / fold.workers.count * fold.workers.stepMs / 1000.0;
 }
 
 Result<DatasetPtr> study::foldDataset(const Scenario& scenario, const DatasetPtr& data,

@@ -21,6 +21,9 @@ Scenario firstFoldScenario(const Scenario& scenario, std::optional<double> false
 /// PCs, whose data are not here, and for one without defects, in which nothing is trained or counted.
 std::optional<Scenario> firstFoldScenario(const Study& study);
 
+/// Returns the seconds on the run's clock that the workers of a \p fold need for `stop.steps`, if none waits.
+double secondsOfSteps(const Scenario& fold);
+
 namespace study {
 
 /// Returns the data of the fold `dataset.split.fold`. The sites are `workers.groups`, however the run then divides the

@@ -32,7 +32,7 @@ LocalizedText studyHeadline(const Study& study)
     }
     const StudyArm arm = study.mainArm();
     const TextArgument model = translatable(subjectOfHeadline(arm));
-    const std::string percent = shownPercent(study, shownError(study, arm).mean);
+    const std::string percent = shownPercent(study, study.arm(arm)->own.mean);
     if (!study.data.goodClass) {
         return {GOSSIP_TEXT("%1 has a balanced accuracy of %2."), {model, percent}};
     }
@@ -74,18 +74,6 @@ double countMissedDefects(const Study& study, StudyArm arm)
         missed += kind.missed;
     }
     return missed;
-}
-
-Estimate shownError(const Study& study, StudyArm arm)
-{
-    const Estimate& own = study.arm(arm)->own;
-    const double defects = study.data.scoredDefects();
-    double error = own.mean;
-    if (study.data.goodClass && defects > 0.0) {
-        error = countMissedDefects(study, arm) / defects;
-    }
-    const ConfidenceInterval widened{std::min(own.interval->low, error), std::max(own.interval->high, error)};
-    return {.count = 1, .mean = error, .interval = widened};
 }
 
 LocalizedText falseAlarmsText(const Study& study)

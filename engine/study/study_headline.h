@@ -26,9 +26,6 @@ std::string shownPercent(const Study& study, double error);
 
 /// Returns the number of defects that \p arm misses at the study's false-alarm rate.
 double countMissedDefects(const Study& study, StudyArm arm);
-/// Returns the error on the sites' own kinds. Missed defects are the share that is counted at the threshold, so that
-/// they agree with every count that the user sees. The interval of StudyArmResult::own is widened to hold it.
-Estimate shownError(const Study& study, StudyArm arm);
 /// Returns the actual false-alarm rate, or its range if a site with few good samples has a higher one.
 LocalizedText falseAlarmsText(const Study& study);
 

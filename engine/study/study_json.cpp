@@ -7,7 +7,9 @@
 #include "engine/study/study_folder.h"
 #include "engine/study/study_headline.h"
 
+#include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace gossip {
 
@@ -157,6 +159,31 @@ void studyFields(JsonArchive& json, Study& study)
     json.optionalField("measured_bytes", study.measuredBytes);
 }
 
+/// Sets \p estimate to \p counted, unless they differ only by rounding.
+void replaceByCount(Estimate& estimate, double counted)
+{
+    if (std::abs(estimate.mean - counted) > 1e-9) {
+        estimate.mean = counted;
+        estimate.interval = {std::min(estimate.interval->low, counted), std::max(estimate.interval->high, counted)};
+    }
+}
+
+/// Version 3.1 stored smoothed miss rates, which would disagree with the counts in Review and Export.
+void upgradeMissRates(Study& study)
+{
+    if (!study.isComplete() || !study.data.goodClass || study.data.scoredDefects() == 0.0) {
+        return;
+    }
+    for (const StudyArm arm : kStudyArms) {
+        if (study.hasArm(arm)) {
+            replaceByCount(study.arms[std::size_t(arm)]->own, study.overAllSites(arm, study.defaultPoint()).error);
+        }
+    }
+    if (study.hasSites()) {
+        replaceByCount(study.ownGain, study.arm(StudyArm::local)->own.mean - study.arm(StudyArm::gossip)->own.mean);
+    }
+}
+
 }  // namespace
 
 std::string studyJson(Study study)
@@ -189,6 +216,7 @@ Result<Study> parseStudyJson(const std::string& text)
     if (!json.invalidKey().empty()) {
         return error(GOSSIP_TEXT("%1 is damaged: %2"), {"study.json", json.invalidKey()});
     }
+    upgradeMissRates(study);
     return study;
 }
 

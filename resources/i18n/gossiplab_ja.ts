@@ -442,6 +442,13 @@
     </message>
 </context>
 <context>
+    <name>SiteQuestion</name>
+    <message>
+        <source>Site</source>
+        <translation>拠点</translation>
+    </message>
+</context>
+<context>
     <name>engine</name>
     <message>
         <source>Cannot read %1: %2</source>
@@ -4944,10 +4951,6 @@
         <translation>次のステップ：</translation>
     </message>
     <message>
-        <source>These columns were confirmed as legitimate inputs: %1.</source>
-        <translation>次の列は、入力に使ってよいことを確認済みです：%1。</translation>
-    </message>
-    <message>
         <source>¥%1</source>
         <translation>約%2円</translation>
     </message>
@@ -4962,10 +4965,6 @@
     <message>
         <source>Keep today’s inspection for now: in this estimate, it costs less.</source>
         <translation>試算では現在の検査のほうが費用が低いため、当面は現在の検査を続けてください。</translation>
-    </message>
-    <message>
-        <source>Try the model beside today’s inspection for a month.</source>
-        <translation>このモデルを、現在の検査と並行して1か月試してください。</translation>
     </message>
     <message>
         <source>Alone</source>
@@ -5336,10 +5335,6 @@
         <translation>%1に導入評価の結果はありません。</translation>
     </message>
     <message>
-        <source>%1: a site’s own kinds</source>
-        <translation>%1：自拠点にある種類</translation>
-    </message>
-    <message>
         <source>Missed</source>
         <translation>見逃し</translation>
     </message>
@@ -5408,32 +5403,12 @@
         <translation>正解</translation>
     </message>
     <message>
-        <source>For its own kinds, there are too few samples to tell.</source>
-        <translation>自拠点にある種類については、データが少なく、まだ判断できません。</translation>
-    </message>
-    <message>
-        <source>For its own kinds, it is slightly worse.</source>
-        <translation>自拠点にある種類では、わずかに劣ります。</translation>
-    </message>
-    <message>
-        <source>For its own kinds, it gains little or nothing.</source>
-        <translation>自拠点にある種類では、効果はほとんどありません。</translation>
-    </message>
-    <message>
         <source>Training together helps with kinds that a site has not seen.</source>
         <translation>自拠点で見たことのない種類には、共同学習が有効です。</translation>
     </message>
     <message>
         <source>Training together is better than training alone: %2 against %1.</source>
         <translation>共同学習は単独学習より優れています（共同%2、単独%1）。</translation>
-    </message>
-    <message>
-        <source>On a site’s own kinds, training together is worse than training alone: %2 against %1.</source>
-        <translation>自拠点にある種類では、共同学習は単独学習より劣ります（共同%2、単独%1）。</translation>
-    </message>
-    <message>
-        <source>On a site’s own kinds, training together gains little or nothing: %2 against %1 alone.</source>
-        <translation>自拠点にある種類では、共同学習の効果はほとんどありません（共同%2、単独%1）。</translation>
     </message>
     <message>
         <source>There are too few samples to tell whether training together helps: %2 against %1 alone.</source>
@@ -5498,10 +5473,6 @@
     <message>
         <source>That is not good enough: it is not clearly better than guessing.</source>
         <translation>実用には不十分です。当て推量より良いとは言えません。</translation>
-    </message>
-    <message>
-        <source>On new parts like these, expect it to miss %1 to %2.</source>
-        <translation>同様の新しい部品では、見逃しは%1から%2と見込まれます。</translation>
     </message>
     <message>
         <source>On new samples like these, expect %1 to %2.</source>
@@ -6372,14 +6343,6 @@
         <translation>良品のうち特に異常度の高い画像と、モデルが注目した箇所</translation>
     </message>
     <message>
-        <source>The model is weak at “%1”: it misses %2 of %3, against %4 of the rest. Look at these in Review, and check that the data show them at all.</source>
-        <translation>モデルは「%1」が苦手です。%3件中%2件を見落とし、その他では%4です。「見直し」でこれらを見て、その特徴がデータに表れているか確かめてください。</translation>
-    </message>
-    <message>
-        <source>Look at the mistakes in Review, and check that the data show what decides the class.</source>
-        <translation>「見直し」で誤判定を見て、クラスを決める要因がデータに含まれているか確かめてください。</translation>
-    </message>
-    <message>
         <source>A sample is a part with all its views, and has the score of its worst view.</source>
         <translation>1件は1個の部品の全方向の画像で、スコアはそのうち最も悪いものです。</translation>
     </message>
@@ -6388,16 +6351,8 @@
         <translation>すべての判定はscores.csvにあり、どの数値も検算できます。</translation>
     </message>
     <message>
-        <source>The lines in the charts are 95 % intervals from a bootstrap.</source>
-        <translation>グラフの線は、ブートストラップによる95%信頼区間です。</translation>
-    </message>
-    <message>
         <source>Balanced accuracy is the mean of the classes’ accuracies.</source>
         <translation>クラス平均正解率は、クラスごとの正解率の平均です。</translation>
-    </message>
-    <message>
-        <source>The threshold is set to reject %1 of a site’s good test samples, or more if these are few.</source>
-        <translation>判定しきい値は、各拠点のテスト用良品の%1が過検出になるよう設定しています。良品が少ない場合は、これより高くなります。</translation>
     </message>
     <message>
         <source>The defects come from at most %1 independent parts or lots.</source>
@@ -6584,20 +6539,8 @@
         <translation>学習用とテスト用に分かれている部品や類似画像のグループが%1件あります（例：%2と%3）。テスト結果が実際より良く出るおそれがあります。学習に使っていない部品でテストしてください</translation>
     </message>
     <message>
-        <source>Look at the misses in Review, and add more defects like them. If they are absent or misplaced components, that will help little: this model is weak at those.</source>
-        <translation>「見直し」で見逃しを見て、同様の不良品を追加してください。ただし、部品の欠落や位置ずれはこのモデルの苦手分野で、追加しても効果は限られます。</translation>
-    </message>
-    <message>
-        <source>This model weighs each column by itself. If combinations of columns matter, repeat the study with a neural network.</source>
-        <translation>このモデルは各列を個別に評価します。列の組み合わせが重要な場合は、ニューラルネットワークでやり直してください。</translation>
-    </message>
-    <message>
         <source>“%1” %2 of %3</source>
         <translation>「%1」%3件中%2件</translation>
-    </message>
-    <message>
-        <source>The exported model is one that was tested, so that its thresholds fit it.</source>
-        <translation>判定しきい値が合うように、テストしたモデルをそのまま出力します。</translation>
     </message>
     <message>
         <source>The images are cropped, and the model sees no defect outside that area.</source>
@@ -6992,10 +6935,6 @@
         <translation>更新ゴシップは、ほかの全PCへ直接送信し、中継はしません。</translation>
     </message>
     <message>
-        <source>At that threshold, %1 of %2 defects are missed. The intervals, the gains and the verdict rest on a steadier miss rate, the average over 0.5 to 1.5 times the false alarms, which is %3.</source>
-        <translation>このしきい値での見逃しは、不良品%2件中%1件です。信頼区間、効果、結論には、より安定した見逃し率を使います。これは過検出率の0.5～1.5倍の範囲での平均で、%3です。</translation>
-    </message>
-    <message>
         <source>ends at %1</source>
         <translation>未到達（最終%1）</translation>
     </message>
@@ -7260,26 +7199,6 @@
         <translation>ステップ1の「切り抜き…」%1で画像を必要な範囲に切り抜いて、導入評価をやり直してください。</translation>
     </message>
     <message>
-        <source>The share of rejected good parts is a setting; on new parts, expect %1 to %2.</source>
-        <translation>過検出率は設定値で、新しい部品では%1から%2になる見込みです。</translation>
-    </message>
-    <message>
-        <source>Add good %1 to narrow that: one site’s threshold rests on only %2, and %3 are advisable.</source>
-        <translation>しきい値を決めた良品が%2件だけの拠点があります。この幅を狭めるには、良品の%1を追加してください（目安は%3件）。</translation>
-    </message>
-    <message>
-        <source>Add good %1 to narrow that: the threshold rests on only %2, and %3 are advisable.</source>
-        <translation>しきい値を決めた良品は%2件だけです。この幅を狭めるには、良品の%1を追加してください（目安は%3件）。</translation>
-    </message>
-    <message>
-        <source>rows</source>
-        <translation>行</translation>
-    </message>
-    <message>
-        <source>images</source>
-        <translation>画像</translation>
-    </message>
-    <message>
         <source>A study merges the workers of each site into one.</source>
         <translation>導入評価では、各拠点のワーカーを1つにまとめます。</translation>
     </message>
@@ -7342,14 +7261,6 @@
     <message>
         <source>Idle time</source>
         <translation>待ち時間の割合</translation>
-    </message>
-    <message>
-        <source>%1: new classes</source>
-        <translation>%1：その拠点で未経験のクラス</translation>
-    </message>
-    <message>
-        <source>%1: defect types new to the site</source>
-        <translation>%1：その拠点で未経験の不良の種類</translation>
     </message>
     <message>
         <source>Enter how many milliseconds one training step of that model takes.</source>
@@ -7634,10 +7545,6 @@
     <message>
         <source>sent in all; the images (%1) stay</source>
         <translation>総通信量（画像%1は送りません）</translation>
-    </message>
-    <message>
-        <source>Each site trains on its own data, and now and then sends its model to another site, which averages it with its own. What one site has learned spreads like gossip, without a central server. In the end, all sites share one model. A study on several PCs still needs its leading PC, and waits for it to come back.</source>
-        <translation>各拠点が自拠点のデータで学習しながら、ときどきモデルを他の拠点に送ります。受け取った拠点は、自拠点のモデルと平均します。学んだ内容がうわさ話（ゴシップ）のように広まるため、中央のサーバーは不要です。最後は全拠点が同じモデルを持ちます。ただし、複数台での導入評価にはリーダーのPCが必要で、停止した場合は復帰を待ちます。</translation>
     </message>
     <message>
         <source>No other site remained, so there is no verdict on gossip.</source>
@@ -8290,10 +8197,6 @@
         <translation>dataset.split.fold：このデータにはテストデータが指定されているため、分割は1つだけです。1を指定してください。</translation>
     </message>
     <message>
-        <source>This replays fold %1 of the study, with its model, and tests only that fold’s parts. Folds can differ widely, so quote the study’s page, which counts them all.</source>
-        <translation>導入評価の%1番目の分割を、同じモデルで再生しています。テストするのは、この分割の部品だけです。分割による差は大きいことがあるため、報告には、すべてを合計した導入評価のページをお使いください。</translation>
-    </message>
-    <message>
         <source>The folders %1 count as sites.</source>
         <translation>フォルダー%1は拠点として扱います。</translation>
     </message>
@@ -8402,10 +8305,6 @@
         <translation>%1に書き込めません（%2）。Excelで開いている場合は閉じてください。新しい行は保持しており、閉じた後に追加します。</translation>
     </message>
     <message>
-        <source>Try the model beside today’s inspection for a month, with “Watch a folder” in Review.</source>
-        <translation>「見直し」の「フォルダーを監視」で、現在の検査と並行して1か月試してください。</translation>
-    </message>
-    <message>
         <source>%1 connects, but keeps losing its connection. Unless it is being restarted, its link is unstable, or a VPN drops large packets. In that case, lower the MTU on %1.</source>
         <translation>%1は接続できますが、切断を繰り返しています。再起動を繰り返していなければ、回線が不安定か、VPNが大きなパケットを破棄しています。VPNの場合は、%1のMTUを下げてください。</translation>
     </message>
@@ -8470,8 +8369,148 @@
         <translation>モデルは%2から列「%1」を予測します。%3は使いません。</translation>
     </message>
     <message>
-        <source>Gains are in the steadier miss rate, so they can differ from the gap between the bars.</source>
-        <translation>効果は安定した見逃し率で求めるため、棒グラフの差とは異なることがあります。</translation>
+        <source>This replays fold %1 of the study with these settings, and tests only that fold’s parts. Folds can differ widely, so quote the study’s page, and export the study’s model for the line.</source>
+        <translation>導入評価の%1番目の分割を、現在の設定で再生しています。テストするのは、この分割の部品だけです。分割による差は大きいことがあるため、報告には導入評価のページを、ラインには導入評価のモデルをお使いください。</translation>
+    </message>
+    <message>
+        <source>Missed: kinds new to a site</source>
+        <translation>見逃し：その拠点で未経験の種類</translation>
+    </message>
+    <message>
+        <source>Balanced accuracy: new classes</source>
+        <translation>クラス平均正解率：未経験のクラス</translation>
+    </message>
+    <message>
+        <source>Missed: kinds that a site knows</source>
+        <translation>見逃し：その拠点で経験済みの種類</translation>
+    </message>
+    <message>
+        <source>Balanced accuracy: known classes</source>
+        <translation>クラス平均正解率：経験済みのクラス</translation>
+    </message>
+    <message>
+        <source>Each site trains on its own data, and now and then sends its model to another site, which averages it with its own. What one site has learned spreads like gossip, without a central server. In the end, all sites share one model. Only a study on several PCs has one PC in charge, and it pauses while that PC cannot be reached.</source>
+        <translation>各拠点が自拠点のデータで学習しながら、ときどきモデルを他の拠点に送ります。受け取った拠点は、自拠点のモデルと平均します。学んだ内容がうわさ話（ゴシップ）のように広まるため、中央のサーバーは不要です。最後は全拠点が同じモデルを持ちます。ただし、複数台での導入評価だけは1台のPCが取りまとめ、そのPCにつながらない間は一時停止します。</translation>
+    </message>
+    <message>
+        <source>For the kinds that it knows, there are too few samples to tell.</source>
+        <translation>経験済みの種類については、データが少なく、まだ判断できません。</translation>
+    </message>
+    <message>
+        <source>For the kinds that it knows, it is slightly worse.</source>
+        <translation>経験済みの種類では、わずかに劣ります。</translation>
+    </message>
+    <message>
+        <source>For the kinds that it knows, it gains little or nothing.</source>
+        <translation>経験済みの種類では、効果はほとんどありません。</translation>
+    </message>
+    <message>
+        <source>Over all sites, training together is worse than training alone: %2 against %1.</source>
+        <translation>全拠点の合計では、共同学習は単独学習より劣ります（共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>Over all sites, training together gains little or nothing: %2 against %1 alone.</source>
+        <translation>全拠点の合計では、共同学習の効果はほとんどありません（共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>Site %1 gains most: of %4 defects, it misses %2 alone and %3 together.</source>
+        <translation>最も効果が大きいのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件です。</translation>
+    </message>
+    <message>
+        <source>Site %1 loses most: of %4 defects, it misses %2 alone and %3 together.</source>
+        <translation>最も悪化するのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件です。</translation>
+    </message>
+    <message>
+        <source>On new parts like these, expect it to reject %1 to %2 of the good ones.</source>
+        <translation>同様の新しい部品では、過検出は%1から%2と見込まれます。</translation>
+    </message>
+    <message>
+        <source>On new parts like these, expect it to miss %1 to %2 of the defects, and to reject %3 to %4 of the good ones.</source>
+        <translation>同様の新しい部品では、見逃しは%1から%2、過検出は%3から%4と見込まれます。</translation>
+    </message>
+    <message>
+        <source>Add more defects like those that it missed. That helps little with absent or misplaced components.</source>
+        <translation>見逃したものと同様の不良品を追加してください。ただし、部品の欠落や位置ずれには効果が限られます。</translation>
+    </message>
+    <message>
+        <source>Repeat the study with a neural network, which also learns combinations of columns.</source>
+        <translation>列の組み合わせも学習できるニューラルネットワークで、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>Look at its mistakes, and check that the data show their cause.</source>
+        <translation>誤判定を見て、その原因がデータに表れているか確かめてください。</translation>
+    </message>
+    <message>
+        <source>To improve the model: %1</source>
+        <translation>モデルの改善策：%1</translation>
+    </message>
+    <message>
+        <source>Several samples can come from one part or lot. The rates count each of them.</source>
+        <translation>1つの部品やロットに複数のサンプルがある場合は、それぞれを1件と数えています。</translation>
+    </message>
+    <message>
+        <source>The test rejected %1 of %2 good samples.</source>
+        <translation>テストでは、良品%2件中%1件が過検出でした。</translation>
+    </message>
+    <message>
+        <source>The test rejected %1 of %2 good samples, and missed %3 of %4 defects.</source>
+        <translation>テストでは、良品%2件中%1件が過検出、不良%4件中%3件が見逃しでした。</translation>
+    </message>
+    <message>
+        <source>More good samples would narrow the range of false alarms: site %3 has only %1 to set the exported model’s threshold, and %2 are advisable.</source>
+        <translation>良品を追加すると、過検出の見込みの幅が狭まります。拠点%3では、エクスポートするモデルのしきい値を決める良品が%1件だけです（目安は%2件）。</translation>
+    </message>
+    <message>
+        <source>More good samples would narrow the range of false alarms: only %1 set the exported model’s threshold, and %2 are advisable.</source>
+        <translation>良品を追加すると、過検出の見込みの幅が狭まります。エクスポートするモデルのしきい値を決める良品は%1件だけです（目安は%2件）。</translation>
+    </message>
+    <message>
+        <source>The ranges, and the lines in the charts, are 95 % intervals.</source>
+        <translation>見込みの幅とグラフの線は、95%信頼区間です。</translation>
+    </message>
+    <message>
+        <source>The threshold is a setting. It is chosen so that %1 of a site’s new good samples are rejected, or more if the site has few.</source>
+        <translation>判定しきい値は設定値で、各拠点の新しい良品の%1が過検出になるように決めています。良品が少ない拠点では、これより高くなります。</translation>
+    </message>
+    <message>
+        <source>A neural network, %1.</source>
+        <translation>ニューラルネットワーク、%1。</translation>
+    </message>
+    <message>
+        <source>The exported model is one that was tested. Only the samples that it was not trained on set its thresholds.</source>
+        <translation>テストしたモデルをそのまま出力します。しきい値は、その学習に使わなかったサンプルだけで決めています。</translation>
+    </message>
+    <message>
+        <source>Do not use the model as it is. %1</source>
+        <translation>このモデルは、このままでは使わないでください。%1</translation>
+    </message>
+    <message>
+        <source>Missed defects:</source>
+        <translation>不良の見逃し：</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2件中%1件</translation>
+    </message>
+    <message>
+        <source>You have confirmed that the model may use these columns as they are: %1.</source>
+        <translation>次の列は、そのままモデルの入力に使ってよいと確認済みです：%1。</translation>
+    </message>
+    <message>
+        <source>Check that the data show “%1” at all, since it misses %2 of %3, against %4 of the rest.</source>
+        <translation>「%1」の特徴がデータに表れているか確かめてください。%3件中%2件を見逃しており、その他の見逃しは%4です。</translation>
+    </message>
+    <message>
+        <source>Try the model beside today’s inspection for a month.</source>
+        <translation>このモデルを、現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>Try the model beside today’s inspection for a month, with “Watch a folder” in Review.</source>
+        <translation>「見直し」の「フォルダーを監視」で、現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>Count the mistakes of both, and replace nothing before that.</source>
+        <translation>両方の誤判定を数え、その結果が出るまでは現在の検査を続けてください。</translation>
     </message>
 </context>
 <context>
@@ -10624,6 +10663,10 @@ Images of more than 8 bits are always exported this way.</source>
         <source>The threshold applies to the export and to samples that you add or start to watch, but not to the result.</source>
         <translation>判定しきい値は、エクスポートと、この後に追加するサンプルや開始する監視に反映されます。導入評価の結果は変わりません。</translation>
     </message>
+    <message>
+        <source>A description and example code are saved beside the model.</source>
+        <translation>モデルと一緒に、説明ファイルとサンプルコードも保存します。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::NetworkDialog</name>
@@ -11519,7 +11562,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>%L1 of %L2 defects missed</source>
-        <translation>不良%L2枚中%L1枚を見逃し</translation>
+        <translation>不良%L2件中%L1件を見逃し</translation>
     </message>
     <message>
         <source>%L1 of %L2 wrong</source>
@@ -11527,7 +11570,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>%L1 of %L2 good ones rejected</source>
-        <translation>良品%L2枚中%L1枚を過検出</translation>
+        <translation>良品%L2件中%L1件を過検出</translation>
     </message>
     <message>
         <source>Folder</source>
@@ -11544,10 +11587,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Your files are not touched. Corrections count in the next study with other PCs.</source>
         <translation>元のファイルは変更されません。修正は、ほかのPCとの次回の導入評価に反映されます。</translation>
-    </message>
-    <message>
-        <source>Labeled new images: %1</source>
-        <translation>ラベル付きの新しい画像：%1</translation>
     </message>
     <message>
         <source>Adds the selected images to the next study, with the label of their folder or else the model’s answer. Ctrl+A selects all.</source>
@@ -11576,6 +11615,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>From which site are the rows that name none?</source>
         <translation>拠点の記載がない行は、どの拠点のものですか。</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 are NG</source>
+        <translation>%L2件中%L1件がNG</translation>
     </message>
 </context>
 <context>
@@ -12073,6 +12116,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>score %1, threshold %2</source>
         <translation>スコア%1、判定しきい値%2</translation>
+    </message>
+    <message>
+        <source>%1 above the threshold</source>
+        <translation>しきい値より%1高い</translation>
+    </message>
+    <message>
+        <source>%1 below the threshold</source>
+        <translation>しきい値より%1低い</translation>
     </message>
 </context>
 <context>

@@ -34,12 +34,14 @@ def threshold(good_scores, rate):
 
 
 def missed(good_scores, good_weights, defect_scores, rate):
-    """How far each defect is missed (0 to 1) per row of weights, averaged over 0.5 to 1.5 times the rate."""
+    """How far each defect is missed, per row of weights. Row 0 counts; the others average over 0.5 to 1.5 times the rate."""
     n, order = len(good_scores), np.argsort(-good_scores)
     running = np.pad(good_weights[:, order].cumsum(1), ((0, 0), (1, 0)))
     outscored_by = running[:, np.searchsorted(-good_scores[order], -defect_scores, "right")] / running[:, -1:]
     rate_to_catch = (n * outscored_by + 0.5) / (n + 1)
-    return np.clip(rate_to_catch / site_rate(good_scores, rate) - 0.5, 0, 1)
+    shares = np.clip(rate_to_catch / site_rate(good_scores, rate) - 0.5, 0, 1)
+    shares[0] = defect_scores <= threshold(good_scores, rate)
+    return shares
 
 
 def tally(outputs, labels, weights, tested, rate, classes):
@@ -68,7 +70,7 @@ def summarize(sums, part_count, rng):
     return {"alone": interval(alone), "together": interval(together), "gain": interval(alone - together)}
 
 
-def verdict(own, unseen, unseen_forbidden=False):
+def verdict(own, unseen, one_site_gains_much):
     def wins(test):
         return test is not None and test["gain"]["low"] > 0 and test["gain"]["high"] >= MARGIN
 
@@ -76,7 +78,7 @@ def verdict(own, unseen, unseen_forbidden=False):
         return "together"
     if wins(unseen) and own["gain"]["high"] > -MARGIN:
         return "together-for-unseen-kinds"
-    return "alone" if own["gain"]["high"] < MARGIN and not unseen_forbidden else "open"
+    return "alone" if own["gain"]["high"] < MARGIN and not one_site_gains_much else "open"
 
 
 def study(alone, together, labels, sites, parts, rate=0.05, replicates=2000, seed=0):
@@ -102,7 +104,13 @@ def study(alone, together, labels, sites, parts, rate=0.05, replicates=2000, see
                 sums[test] += tally(outputs, label, weights, tested, rate, classes)
                 tested_parts[test] |= {(host, each) for each in part[tested]}
     page = {test: summarize(sums[test], len(found), rng) if found else None for test, found in tested_parts.items()}
-    page["verdict"] = None if alone is None else verdict(page["own"], page["unseen"])
+
+    def gains_much(site):
+        good, defects = (sites == site) & (labels == 0), (sites == site) & (labels > 0)
+        by_itself, shared = (np.sum(scores[defects] <= threshold(scores[good], rate)) for scores in (alone[site], together))
+        return by_itself - shared >= max(5, 0.1 * defects.sum())
+
+    page["verdict"] = None if alone is None else verdict(page["own"], page["unseen"], any(map(gains_much, with_good)))
     if alone is None:
         page["own"] = {"together": page["own"]["together"]}
     page["sites_not_scored"] = [s for s in names if s not in scored]

@@ -104,4 +104,11 @@ Result<void> writeModel(const TrainedModel& model, const std::string& path, cons
     return {};
 }
 
+void removeModel(const std::string& path)
+{
+    std::error_code ignored;
+    std::filesystem::remove(path, ignored);
+    removeStaleCompanions(path, {});
+}
+
 }  // namespace gossip

@@ -30,4 +30,7 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
 /// without writing anything if a file beside the model would replace one that no export wrote.
 Result<void> writeModel(const TrainedModel& model, const std::string& path, const OnnxOptions& options = {});
 
+/// Removes the model at \p path, and the files that an export has written beside it. What cannot be removed stays.
+void removeModel(const std::string& path);
+
 }  // namespace gossip

@@ -54,20 +54,18 @@ enum class ChartedKinds { own, unseen };
 
 LocalizedText studyChartTitle(const Study& study, ChartedKinds kinds)
 {
-    const char* metric = GOSSIP_TEXT("Balanced accuracy");
-    if (study.data.goodClass) {
-        metric = study.hasSites() ? GOSSIP_TEXT("Missed") : GOSSIP_TEXT("Missed defects");
+    const bool countsMisses = study.data.goodClass.has_value();
+    if (kinds == ChartedKinds::unseen) {
+        return {countsMisses ? GOSSIP_TEXT("Missed: kinds new to a site")
+                             : GOSSIP_TEXT("Balanced accuracy: new classes"),
+                {}};
     }
-    if (!study.hasSites()) {
-        return {"%1", {translatable(metric)}};
+    if (study.unseenGain) {
+        return {countsMisses ? GOSSIP_TEXT("Missed: kinds that a site knows")
+                             : GOSSIP_TEXT("Balanced accuracy: known classes"),
+                {}};
     }
-    if (kinds == ChartedKinds::own) {
-        return {GOSSIP_TEXT("%1: a site’s own kinds"), {translatable(metric)}};
-    }
-    if (!study.data.goodClass) {
-        return {GOSSIP_TEXT("%1: new classes"), {translatable(metric)}};
-    }
-    return {GOSSIP_TEXT("%1: defect types new to the site"), {translatable(metric)}};
+    return {countsMisses ? GOSSIP_TEXT("Missed defects") : GOSSIP_TEXT("Balanced accuracy"), {}};
 }
 
 LocalizedText studyChartCaption(const Study& study)
@@ -96,7 +94,7 @@ StudyPage::Chart studyChart(const Study& study, ChartedKinds kinds)
         if (!study.arm(arm)) {
             continue;
         }
-        const Estimate error = kinds == ChartedKinds::own ? shownError(study, arm) : *study.arm(arm)->unseen;
+        const Estimate error = kinds == ChartedKinds::own ? study.arm(arm)->own : *study.arm(arm)->unseen;
         chart.bars.push_back({.arm = arm,
                               .label = {report::studyArmLabel(study, arm), {}},
                               .text = {"%1", {shownPercent(study, error.mean)}},

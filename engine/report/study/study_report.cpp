@@ -82,6 +82,7 @@ StudyPage abridgedPage(const Study& study)
         shortenNames(row.front().arguments, kMaxStudyNameLength);
     }
     shortenNames(page.warning.arguments, kMaxStudyNameListLength);
+    shortenNames(page.explanation.arguments, kMaxStudyNameLength);
     shortenNames(page.kinds.text.arguments, kMaxStudyNameLength);
     shortenNames(page.nextStep.arguments, kMaxStudyNameLength);
     return page;
@@ -129,8 +130,8 @@ Section gossipExplanation(const StudyData& data)
          item(GOSSIP_TEXT("Together:"),
               GOSSIP_TEXT("Each site trains on its own data, and now and then sends its model to another site, "
                           "which averages it with its own. What one site has learned spreads like gossip, without "
-                          "a central server. In the end, all sites share one model. A study on several PCs "
-                          "still needs its leading PC, and waits for it to come back."))}};
+                          "a central server. In the end, all sites share one model. Only a study on several PCs "
+                          "has one PC in charge, and it pauses while that PC cannot be reached."))}};
     if (!data.isOnSeveralNodes()) {
         section.blocks.emplace_back(
             item(GOSSIP_TEXT("Centralized:"),

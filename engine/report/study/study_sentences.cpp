@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <optional>
 
 namespace gossip::report {
@@ -54,7 +55,7 @@ LocalizedText fixedSentence(const char* text)
 
 bool hasNotableError(const Study& study)
 {
-    return shownError(study, study.mainArm()).mean >= kNotableError;
+    return study.arm(study.mainArm())->own.mean >= kNotableError;
 }
 
 /// Returns the number of defects without those that share a part or lot with another one.
@@ -115,12 +116,12 @@ const char* ownKindsSentence(const Study& study)
 {
     const double bestGain = study.ownGain.interval->high;
     if (bestGain >= study::kWorthwhileGain) {
-        return GOSSIP_TEXT("For its own kinds, there are too few samples to tell.");
+        return GOSSIP_TEXT("For the kinds that it knows, there are too few samples to tell.");
     }
     if (bestGain < 0.0) {
-        return GOSSIP_TEXT("For its own kinds, it is slightly worse.");
+        return GOSSIP_TEXT("For the kinds that it knows, it is slightly worse.");
     }
-    return GOSSIP_TEXT("For its own kinds, it gains little or nothing.");
+    return GOSSIP_TEXT("For the kinds that it knows, it gains little or nothing.");
 }
 
 /// Returns the template that compares the local models, %1, with the shared model, %2.
@@ -131,12 +132,32 @@ const char* localAgainstGossipSentence(const Study& study)
     }
     const double bestGain = study.ownGain.interval->high;
     if (bestGain < 0.0) {
-        return GOSSIP_TEXT("On a site’s own kinds, training together is worse than training alone: %2 against %1.");
+        return GOSSIP_TEXT("Over all sites, training together is worse than training alone: %2 against %1.");
     }
     if (bestGain < study::kWorthwhileGain) {
-        return GOSSIP_TEXT("On a site’s own kinds, training together gains little or nothing: %2 against %1 alone.");
+        return GOSSIP_TEXT("Over all sites, training together gains little or nothing: %2 against %1 alone.");
     }
     return GOSSIP_TEXT("There are too few samples to tell whether training together helps: %2 against %1 alone.");
+}
+
+/// Names the site that gains most and the one that loses most, if the mean over all sites hides them.
+LocalizedText largeGapsText(const Study& study)
+{
+    const std::vector<SiteGap> gaps = study.sitesWithLargeGap();
+    const auto countsOf = [&study](const SiteGap& gap) -> std::vector<TextArgument> {
+        return {study.data.sites[gap.site].name, formatSampleCount(gap.alone), formatSampleCount(gap.together),
+                formatSampleCount(study.data.defects(gap.site))};
+    };
+    Sentences sentences;
+    if (!gaps.empty() && gaps.front().together < gaps.front().alone) {
+        sentences.add(GOSSIP_TEXT("Site %1 gains most: of %4 defects, it misses %2 alone and %3 together."),
+                      countsOf(gaps.front()));
+    }
+    if (!gaps.empty() && gaps.back().together > gaps.back().alone) {
+        sentences.add(GOSSIP_TEXT("Site %1 loses most: of %4 defects, it misses %2 alone and %3 together."),
+                      countsOf(gaps.back()));
+    }
+    return sentences.text();
 }
 
 LocalizedText gossipVerdict(const Study& study)
@@ -146,25 +167,15 @@ LocalizedText gossipVerdict(const Study& study)
         sentences.add(GOSSIP_TEXT("Training together helps with kinds that a site has not seen."));
         sentences.add(ownKindsSentence(study));
     } else {
-        const std::string local = shownPercent(study, shownError(study, StudyArm::local).mean);
-        const std::string shared = shownPercent(study, shownError(study, StudyArm::gossip).mean);
+        const std::string local = shownPercent(study, study.arm(StudyArm::local)->own.mean);
+        const std::string shared = shownPercent(study, study.arm(StudyArm::gossip)->own.mean);
         sentences.add(localAgainstGossipSentence(study), {local, shared});
     }
+    sentences.add(largeGapsText(study));
     if (study.data.lacksConsent()) {
         sentences.add(GOSSIP_TEXT("The kinds that a site has not seen were not tested."));
     }
     return sentences.text();
-}
-
-LocalizedText expectedErrorText(const Study& study)
-{
-    const auto [low, high] = *shownError(study, study.mainArm()).interval;
-    if (study.data.goodClass) {
-        return {GOSSIP_TEXT("On new parts like these, expect it to miss %1 to %2."),
-                {roundedPercent(low), roundedPercent(high)}};
-    }
-    return {GOSSIP_TEXT("On new samples like these, expect %1 to %2."),
-            {roundedPercent(1.0 - high), roundedPercent(1.0 - low)}};
 }
 
 LocalizedText studyVerdictText(const Study& study)
@@ -186,51 +197,53 @@ LocalizedText studyVerdictText(const Study& study)
     if (study.hasSites()) {
         return gossipVerdict(study);
     }
-    return expectedErrorText(study);
+    return {};
 }
 
-LocalizedText moreGoodSamplesAdvice(const Study& study, std::uint32_t thresholdSamples)
+/// Returns the sites whose exported model has a threshold.
+std::vector<std::size_t> sitesWithThreshold(const Study& study)
 {
-    constexpr std::uint32_t kAdvisedGoodSamples = 300;
-    if (thresholdSamples >= kAdvisedGoodSamples) {
-        return {};
-    }
-    const char* unit = study.data.isTable ? GOSSIP_TEXT("rows") : GOSSIP_TEXT("images");
-    const std::vector<TextArgument> arguments{translatable(unit), formatCount(thresholdSamples),
-                                              formatCount(kAdvisedGoodSamples)};
-    if (study.hasSites()) {
-        return {GOSSIP_TEXT("Add good %1 to narrow that: one site’s threshold rests on only %2, and %3 are advisable."),
-                arguments};
-    }
-    return {GOSSIP_TEXT("Add good %1 to narrow that: the threshold rests on only %2, and %3 are advisable."),
-            arguments};
-}
-
-/// Gives the range of expectedFalseAlarms() over all sites, and advises more good samples if few have set a threshold.
-LocalizedText falseAlarmRangeText(const Study& study)
-{
-    if (!study.data.goodClass) {
-        return {};
-    }
-    // The range starts out empty, with its ends swapped, so that the first site sets both.
-    ConfidenceInterval range{1.0, 0.0};
-    std::vector<std::uint32_t> goodSamples;
+    std::vector<std::size_t> sites;
     for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
-        const std::uint32_t count = study.arm(study.mainArm())->bySite[site].thresholdSamples;
-        if (study.data.hasThreshold(site) && count > 0) {
-            const ConfidenceInterval ofSite = expectedFalseAlarms(study, {study.mainArm(), site, study.defaultPoint()});
-            range = {std::min(range.low, ofSite.low), std::max(range.high, ofSite.high)};
-            goodSamples.push_back(count);
+        if (study.data.hasThreshold(site) && study.arm(study.mainArm())->bySite[site].thresholdSamples > 0) {
+            sites.push_back(site);
         }
     }
-    if (goodSamples.empty()) {
+    return sites;
+}
+
+/// Returns the range that holds the expectedFalseAlarms() of all \p sites.
+ConfidenceInterval falseAlarmRange(const Study& study, const std::vector<std::size_t>& sites)
+{
+    // The range starts out empty, with its ends swapped, so that the first site sets both.
+    ConfidenceInterval range{1.0, 0.0};
+    for (const std::size_t site : sites) {
+        const ConfidenceInterval ofSite = expectedFalseAlarms(study, {study.mainArm(), site, study.defaultPoint()});
+        range = {std::min(range.low, ofSite.low), std::max(range.high, ofSite.high)};
+    }
+    return range;
+}
+
+/// Gives the ranges of the headline's numbers.
+LocalizedText expectationText(const Study& study)
+{
+    const auto [low, high] = *study.arm(study.mainArm())->own.interval;
+    if (!study.data.goodClass) {
+        return {GOSSIP_TEXT("On new samples like these, expect %1 to %2."),
+                {roundedPercent(1.0 - high), roundedPercent(1.0 - low)}};
+    }
+    const std::vector<std::size_t> sites = sitesWithThreshold(study);
+    if (sites.empty()) {
         return {};
     }
-    Sentences sentences;
-    sentences.add(GOSSIP_TEXT("The share of rejected good parts is a setting; on new parts, expect %1 to %2."),
-                  {formatPercent(range.low), formatPercent(range.high)});
-    sentences.add(moreGoodSamplesAdvice(study, std::ranges::min(goodSamples)));
-    return sentences.text();
+    const ConfidenceInterval alarms = falseAlarmRange(study, sites);
+    if (study.data.scoredDefects() == 0.0) {
+        return {GOSSIP_TEXT("On new parts like these, expect it to reject %1 to %2 of the good ones."),
+                {formatPercent(alarms.low), formatPercent(alarms.high)}};
+    }
+    return {GOSSIP_TEXT("On new parts like these, expect it to miss %1 to %2 of the defects, and to reject %3 to %4 of "
+                        "the good ones."),
+            {roundedPercent(low), roundedPercent(high), formatPercent(alarms.low), formatPercent(alarms.high)}};
 }
 
 /// Says how a study compares with the one that it repeats.
@@ -297,10 +310,10 @@ std::optional<LocalizedText> weakKindAdvice(const Study& study)
         return std::nullopt;
     }
     const KindResult& kind = weakest->kind;
-    return LocalizedText{GOSSIP_TEXT("The model is weak at “%1”: it misses %2 of %3, against %4 of the rest. "
-                                     "Look at these in Review, and check that the data show them at all."),
-                         {kind.name, formatSampleCount(kind.missed), formatSampleCount(kind.tested),
-                          roundedPercent(weakest->missRateOfRest)}};
+    return LocalizedText{
+        GOSSIP_TEXT("Check that the data show “%1” at all, since it misses %2 of %3, against %4 of the rest."),
+        {kind.name, formatSampleCount(kind.missed), formatSampleCount(kind.tested),
+         roundedPercent(weakest->missRateOfRest)}};
 }
 
 /// Names what is most likely to limit a model that makes many errors.
@@ -322,17 +335,14 @@ LocalizedText limitAdvice(const Study& study)
         return *advice;
     }
     if (study.hasHeatMaps()) {
-        return fixedSentence(
-            GOSSIP_TEXT("Look at the misses in Review, and add more defects like them. If they are absent "
-                        "or misplaced components, that will help little: this model is weak at those."));
+        return fixedSentence(GOSSIP_TEXT(
+            "Add more defects like those that it missed. That helps little with absent or misplaced components."));
     }
     if (study.isLinear() && study.data.isTable) {
         return fixedSentence(
-            GOSSIP_TEXT("This model weighs each column by itself. If combinations of columns matter, repeat "
-                        "the study with a neural network."));
+            GOSSIP_TEXT("Repeat the study with a neural network, which also learns combinations of columns."));
     }
-    return fixedSentence(
-        GOSSIP_TEXT("Look at the mistakes in Review, and check that the data show what decides the class."));
+    return fixedSentence(GOSSIP_TEXT("Look at its mistakes, and check that the data show their cause."));
 }
 
 /// Advises five folds if a given split has kept enough defects from the test. The study must have a good class.
@@ -365,31 +375,38 @@ bool isTodaysInspectionCheaper(const Study& study)
     return today && withModel && *withModel > *today;
 }
 
+/// Tells the engineer what may improve the model, after the decision that is for management.
+LocalizedText improvementAdvice(const Study& study)
+{
+    const std::optional<LocalizedText> advice = hasNotableError(study) ? limitAdvice(study) : weakKindAdvice(study);
+    if (!advice) {
+        return {};
+    }
+    return {GOSSIP_TEXT("To improve the model: %1"), {*advice}};
+}
+
 LocalizedText keepTodaysInspectionAdvice(const Study& study)
 {
     Sentences sentences;
     sentences.add(GOSSIP_TEXT("Keep today’s inspection for now: in this estimate, it costs less."));
-    if (hasNotableError(study)) {
-        sentences.add(limitAdvice(study));
-    } else if (const std::optional<LocalizedText> advice = weakKindAdvice(study)) {
-        sentences.add(*advice);
-    }
+    sentences.add(improvementAdvice(study));
     return sentences.text();
 }
 
 LocalizedText tryModelAdvice(const Study& study)
 {
     Sentences sentences;
-    if (const std::optional<LocalizedText> advice = weakKindAdvice(study)) {
-        sentences.add(*advice);
-    } else if (study.hasHeatMaps()) {
-        sentences.add(GOSSIP_TEXT("Check that the marks lie on real defects."));
-    }
     if (study.data.isTable) {
         sentences.add(GOSSIP_TEXT("Try the model beside today’s inspection for a month."));
     } else {
         sentences.add(
             GOSSIP_TEXT("Try the model beside today’s inspection for a month, with “Watch a folder” in Review."));
+    }
+    sentences.add(GOSSIP_TEXT("Count the mistakes of both, and replace nothing before that."));
+    const LocalizedText improvement = improvementAdvice(study);
+    sentences.add(improvement);
+    if (improvement.text.empty() && study.hasHeatMaps()) {
+        sentences.add(GOSSIP_TEXT("Check that the marks lie on real defects."));
     }
     return sentences.text();
 }
@@ -400,8 +417,10 @@ LocalizedText testEvidence(const Study& study)
 {
     const StudyData& data = study.data;
     double samples = 0.0;
+    double parts = 0.0;
     for (std::size_t site = 0; site < data.sites.size(); ++site) {
         samples += data.goodSamples(site) + data.defects(site);
+        parts += std::accumulate(data.sites[site].testParts.begin(), data.sites[site].testParts.end(), 0.0);
     }
     Sentences sentences;
     if (data.folds > 1) {
@@ -415,6 +434,8 @@ LocalizedText testEvidence(const Study& study)
     }
     if (std::ranges::any_of(data.sites, [](const SiteCounts& site) { return site.views > 1; })) {
         sentences.add(GOSSIP_TEXT("A sample is a part with all its views, and has the score of its worst view."));
+    } else if (parts < samples) {
+        sentences.add(GOSSIP_TEXT("Several samples can come from one part or lot. The rates count each of them."));
     }
     if (data.isOnSeveralNodes()) {
         sentences.add(GOSSIP_TEXT("Each site has its own answers in its file scores.csv."));
@@ -424,27 +445,69 @@ LocalizedText testEvidence(const Study& study)
     return sentences.text();
 }
 
+/// Gives the counts behind the headline, which Review lists. The study must have a good class.
+LocalizedText countedMistakesText(const Study& study)
+{
+    const StudyData& data = study.data;
+    double good = 0.0;
+    double rejected = 0.0;
+    for (std::size_t site = 0; site < data.sites.size(); ++site) {
+        if (data.hasThreshold(site)) {
+            good += data.goodSamples(site);
+            rejected += study.arm(study.mainArm())->bySite[site].mistakes[std::size_t(*data.goodClass)];
+        }
+    }
+    if (data.scoredDefects() == 0.0) {
+        return {GOSSIP_TEXT("The test rejected %1 of %2 good samples."),
+                {formatSampleCount(rejected), formatSampleCount(good)}};
+    }
+    return {GOSSIP_TEXT("The test rejected %1 of %2 good samples, and missed %3 of %4 defects."),
+            {formatSampleCount(rejected), formatSampleCount(good),
+             formatSampleCount(countMissedDefects(study, study.mainArm())), formatSampleCount(data.scoredDefects())}};
+}
+
+/// Names the site whose exported threshold rests on the fewest good samples, if they are too few.
+LocalizedText moreGoodSamplesAdvice(const Study& study)
+{
+    constexpr std::uint32_t kAdvisedGoodSamples = 300;
+    const auto samplesOf = [&study](std::size_t site) {
+        return study.arm(study.mainArm())->bySite[site].thresholdSamples;
+    };
+    const std::vector<std::size_t> sites = sitesWithThreshold(study);
+    const auto scarcest = std::ranges::min_element(sites, {}, samplesOf);
+    if (scarcest == sites.end() || samplesOf(*scarcest) >= kAdvisedGoodSamples) {
+        return {};
+    }
+    const std::vector<TextArgument> arguments{formatCount(samplesOf(*scarcest)), formatCount(kAdvisedGoodSamples),
+                                              study.data.sites[*scarcest].name};
+    if (study.hasSites()) {
+        return {GOSSIP_TEXT("More good samples would narrow the range of false alarms: site %3 has only %1 to set the "
+                            "exported model’s threshold, and %2 are advisable."),
+                arguments};
+    }
+    return {GOSSIP_TEXT("More good samples would narrow the range of false alarms: only %1 set the exported model’s "
+                        "threshold, and %2 are advisable."),
+            {arguments[0], arguments[1]}};
+}
+
 LocalizedText ratesEvidence(const Study& study)
 {
     const StudyData& data = study.data;
-    const char* intervals = GOSSIP_TEXT("The lines in the charts are 95 % intervals from a bootstrap.");
+    const char* intervals = GOSSIP_TEXT("The ranges, and the lines in the charts, are 95 % intervals.");
     Sentences sentences;
     if (!data.goodClass) {
         sentences.add(GOSSIP_TEXT("Balanced accuracy is the mean of the classes’ accuracies."));
         sentences.add(intervals);
         return sentences.text();
     }
-    sentences.add(GOSSIP_TEXT("The threshold is set to reject %1 of a site’s good test samples, or "
-                              "more if these are few."),
+    sentences.add(GOSSIP_TEXT("The threshold is a setting. It is chosen so that %1 of a site’s new good samples are "
+                              "rejected, or more if the site has few."),
                   {formatCompactPercent(study.falseAlarmRate)});
+    sentences.add(countedMistakesText(study));
+    sentences.add(moreGoodSamplesAdvice(study));
     if (data.scoredDefects() == 0.0) {
         return sentences.text();
     }
-    sentences.add(
-        GOSSIP_TEXT("At that threshold, %1 of %2 defects are missed. The intervals, the gains and the verdict rest on "
-                    "a steadier miss rate, the average over 0.5 to 1.5 times the false alarms, which is %3."),
-        {formatSampleCount(countMissedDefects(study, study.mainArm())), formatSampleCount(data.scoredDefects()),
-         roundedPercent(study.arm(study.mainArm())->own.mean)});
     const double parts = independentDefects(data);
     if (parts < data.scoredDefects()) {
         sentences.add(GOSSIP_TEXT("The defects come from at most %1 independent parts or lots."),
@@ -490,10 +553,6 @@ LocalizedText gossipEvidence(const Study& study)
                                   "points (%2 to %3). These are tested on the other sites’ parts, which "
                                   "cannot tell a new kind from another product."),
                       gainWithInterval(*study.unseenGain));
-    }
-    if (study.data.goodClass) {
-        sentences.add(
-            GOSSIP_TEXT("Gains are in the steadier miss rate, so they can differ from the gap between the bars."));
     }
     sentences.add(GOSSIP_TEXT("A gain counts if its interval lies above 0, and its upper end reaches 5 points."));
     return sentences.text();
@@ -557,14 +616,16 @@ LocalizedText costsEvidence(const Study& study)
 LocalizedText modelEvidence(const Study& study)
 {
     Sentences sentences;
-    sentences.add(GOSSIP_TEXT("%1."), {modelLabel(study.scenario.model)});
+    const char* kind = study.isLinear() ? GOSSIP_TEXT("%1.") : GOSSIP_TEXT("A neural network, %1.");
+    sentences.add(kind, {modelLabel(study.scenario.model)});
     if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
         sentences.add(LocalizedText{backbone->licenseNote, {}});
     }
     if (study.exportedFold() == kAllData) {
         sentences.add(GOSSIP_TEXT("The exported model is trained again on all samples."));
     } else {
-        sentences.add(GOSSIP_TEXT("The exported model is one that was tested, so that its thresholds fit it."));
+        sentences.add(GOSSIP_TEXT("The exported model is one that was tested. Only the samples that it was not trained "
+                                  "on set its thresholds."));
     }
     return sentences.text();
 }
@@ -634,8 +695,10 @@ LocalizedText studyWarning(const Study& study)
 LocalizedText studyExplanation(const Study& study)
 {
     Sentences sentences;
+    if (study.verdict != StudyVerdict::checkData) {
+        sentences.add(expectationText(study));
+    }
     sentences.add(studyVerdictText(study));
-    sentences.add(falseAlarmRangeText(study));
     sentences.add(correctionsText(study.data.warnings.corrections));
     sentences.add(repeatComparisonText(study));
     return sentences.text();
@@ -662,8 +725,8 @@ LocalizedText studyNextStep(const Study& study)
         return fixedSentence(
             GOSSIP_TEXT("To test them, repeat the study, and have every site agree that the others test its model."));
     }
-    if (hasNotableError(study)) {
-        return limitAdvice(study);
+    if (study.verdict == StudyVerdict::notUsable) {
+        return {GOSSIP_TEXT("Do not use the model as it is. %1"), {improvementAdvice(study)}};
     }
     return tryModelAdvice(study);
 }
@@ -672,6 +735,11 @@ StudyPage::Topic missesByKindTopic(const Study& study)
 {
     constexpr std::size_t kMaxListedKinds = 12;  // The workbook has all.
     std::vector<KindResult> kinds = study.missesByKind(study.mainArm());
+    if (kinds.size() == 1 && study.data.classes.size() == 2) {
+        const KindResult& only = kinds.front();
+        return {fixedSentence(GOSSIP_TEXT("Missed defects:")),
+                {GOSSIP_TEXT("%1 of %2"), {formatSampleCount(only.missed), formatSampleCount(only.tested)}}};
+    }
     LocalizedText list;
     if (kinds.size() > kMaxListedKinds) {
         kinds.resize(kMaxListedKinds);

@@ -4,6 +4,7 @@
 #include "engine/core/platform/files.h"
 #include "engine/core/platform/folder_lock.h"
 #include "engine/exchange/network/event_format.h"
+#include "engine/learning/model_files/model_export.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/run_log.h"
 #include "engine/run/folder/run_tables.h"
@@ -170,10 +171,7 @@ struct RunFolder::Impl {
             fs::remove(file(name), ignored);
         }
         for (const char* model : {"model.onnx", "best.onnx", "before-loss.onnx"}) {
-            fs::remove(file(model), ignored);
-            for (const char* ending : {".json", ".py", ".license.txt"}) {
-                fs::remove(file(std::string(model) + ending), ignored);
-            }
+            removeModel(file(model));
         }
         for (int worker = 0; worker < workerCount; ++worker) {
             fs::remove(file(localModelFile(worker)), ignored);

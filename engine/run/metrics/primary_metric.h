@@ -35,8 +35,8 @@ struct RunScore {
     double value = 0.0;              ///< The mean over the local models, before the final averaging.
     std::optional<double> lowest;    ///< The score of the worst local model.
     std::optional<double> averaged;  ///< The score of the output model. Unset if the workers train alone.
-    std::uint64_t samples =
-        0;  ///< The number of test samples, or defects for the detection rate; 0 if it is not known.
+    /// The number of test samples, or of defects for the detection rate. It is 0 if it is not known.
+    std::uint64_t samples = 0;
     /// The 95 % interval of `value` on other samples from the same source. Set if `samples` is known.
     std::optional<ConfidenceInterval> interval;
     std::optional<ClassScore> worstClass;  ///< The class with the lowest ClassScore::localRecall.

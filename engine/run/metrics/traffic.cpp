@@ -121,6 +121,20 @@ Transfer gaussianPooling(const NetworkSpec& network, int sites, int features)
     return {2.0 * oneWayS, std::uint64_t(std::llround(2.0 * others * messageTrafficBytes(sumBytes)))};
 }
 
+Transfer transferBeforeTraining(const Scenario& scenario, const Dataset& dataset)
+{
+    if (isCentralized(scenario.protocol)) {
+        return dataUpload(scenario.network, dataset);
+    }
+    const std::vector<SiteNorms>& sites = dataset.siteNorms;
+    if (isLocalOnly(scenario) || sites.empty() || !sites.front().gaussian) {
+        return {};
+    }
+    const auto features = int(sites.front().gaussian->scaling.mean.size());
+    const int senders = std::min(int(sites.size()), scenario.workers.count);
+    return gaussianPooling(scenario.network, senders, features);
+}
+
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
 {
     const auto rawBytes = [](const LabeledSamples& split) {

@@ -47,4 +47,8 @@ Transfer gaussianPooling(const NetworkSpec& network, int sites, int features);
 /// data have no source files and count with their raw size.
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset);
 
+/// Returns what a run sends before its first step: the dataUpload() of centralized training, or the gaussianPooling()
+/// of a study's fold.
+Transfer transferBeforeTraining(const Scenario& scenario, const Dataset& dataset);
+
 }  // namespace gossip

@@ -313,11 +313,11 @@ class Outputs(unittest.TestCase):
         arms = {"local": "Alone", "gossip": "Together", "centralized": "Centralized"}
         chart = next(iter(table_with(text, "Centralized").values()))
         for arm, column in arms.items():
-            # A bar shows the counted misses. Only its interval comes from the steadier rate, which is `missed`.
             misses = sum(site["mistakes"][0] for site in study["arms"][arm]["by_site"])
             counted = misses / sum(each["class"] == DEFECT for each in scores)
             missed = study["arms"][arm]["own"]["missed"]
-            self.assert_shows(chart[column], counted, min(missed["low"], counted), max(missed["high"], counted), unit="%")
+            self.assertAlmostEqual(missed["mean"], counted)
+            self.assert_shows(chart[column], counted, missed["low"], missed["high"], unit="%")
         for number, site in enumerate(study["data"]["sites"]):
             row = table_with(text, "Defects")[site["name"]]
             own = [each for each in scores if each["site"] == site["name"]]

@@ -435,6 +435,24 @@ private Q_SLOTS:
             QCOMPARE(each.values.size(), std::size_t(2));
         }
         QCOMPARE(answers, (std::multiset<std::string>{"row 2 A NG", "row 3 B OK", "row 4 B NG", "row 5 C OK?"}));
+        QVERIFY(files.usesSiteOfBatch);
+
+        // The model is wrong about the second row, and the class of the last one is unknown.
+        user_files::write(
+            m_root->path(),
+            {{"known.csv", "wear,width,site,result\n90,9.5,A,NG\n90,9.5,A,ok\n90,9.5,B,OK\n90,1.5,B,?\n"}});
+        const PredictedFiles known =
+            orAbort(predictFiles(m_study, m_folder, {{ofA, {path("known.csv")}}}, [](double) { return true; }));
+        QVERIFY(!known.usesSiteOfBatch);
+        Review review = reopen();
+        QVERIFY(review.addNew(known.predictions));
+        QCOMPARE(review.newVerdicts().judged, std::size_t(4));
+        QCOMPARE(review.newVerdicts().rejected, std::size_t(3));
+        QCOMPARE(review.trial().defects, 1U);
+        QCOMPARE(review.trial().missed, 0U);
+        QCOMPARE(review.trial().good, 2U);
+        QCOMPARE(review.trial().falseAlarms, 1U);
+        QVERIFY(review.csv(review.list({ReviewFilter::List::newSamples})).find(",A,OK,NG,NG,") != std::string::npos);
     }
 
     void aListThatCannotBeReadOrWrittenChangesNothing()

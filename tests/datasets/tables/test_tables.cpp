@@ -180,7 +180,7 @@ private Q_SLOTS:
         const auto row = [](const char* name, Kind kind, const QByteArray& csv) {
             QTest::newRow(name) << csv << int(kind);
         };
-        row("class", Kind::classes,
+        row("class", Kind::classColumn,
             table("ohm,y,z", [](int i) { return text(i * 37 % 101) + ',' + text(i % 3) + ',' + text(i % 2); }));
         row("a category", Kind::sites, with("Werk", [](int i) { return "W" + text(i % 3); }));
         row("site", Kind::sites, with("plant name", [](int i) { return text(i % 3); }));

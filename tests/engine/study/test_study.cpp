@@ -14,6 +14,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <QRegularExpression>
 #include <algorithm>
 #include <atomic>
 #include <nlohmann/json.hpp>
@@ -64,13 +65,56 @@ private Q_SLOTS:
 
     void theResultGivesTheRangeOfFalseAlarmsAndAsksForGoodImages()
     {
-        const auto says = [](std::uint32_t goodImages, const std::string& text) {
-            const Study study = sampleStudy({.defects = goodImages, .sites = 1});
-            return studyPage(study).explanation.str().find(text) != std::string::npos;
+        const auto pageWith = [](std::uint32_t goodImages) {
+            return studyPage(sampleStudy({.defects = goodImages, .sites = 1}));
         };
-        QVERIFY(says(100, "is a setting; on new parts, expect 2.2 % to 11.1 %."));  // Wilson's interval for 5 % of 101.
-        QVERIFY(says(299, "Add good images"));
-        QVERIFY(says(300, "is a setting") && !says(300, "Add good images"));
+        // The second range is Wilson's interval for 5 % of 101.
+        const QString explanation = QString::fromStdString(pageWith(100).explanation.str());
+        QVERIFY2(explanation.contains(QRegularExpression(R"(miss [4-6].% to 1[6-8].% .* reject 2\.2.% to 11\.1.%)")),
+                 qPrintable(explanation));
+        const auto asksForMore = [&](std::uint32_t goodImages) {
+            return pageWith(goodImages).evidence[1].text.str().find("More good samples") != std::string::npos;
+        };
+        QVERIFY(asksForMore(299));
+        QVERIFY(!asksForMore(300));
+    }
+
+    void aSmallSiteThatGainsMuchIsNamedAndKeepsTheSharedModel()
+    {
+        // Each site has as many good parts as defects. Both models miss every tenth defect at the large site.
+        const auto studyWith = [](std::uint32_t missedAlone, std::uint32_t missedTogether) {
+            Study study;
+            study.data.classes = {"good", "dent"};
+            study.data.goodClass = 0;
+            for (const auto& [name, defects] : {std::pair("L", 600U), std::pair("H", 20U)}) {
+                const std::vector counts{defects, defects};
+                study.data.sites.push_back({name, {}, counts, counts, counts});
+            }
+            const auto statisticsOf = [&study](std::size_t site, std::uint32_t alone, std::uint32_t together) {
+                const std::uint32_t defects = study.data.sites[site].testSamples[1];
+                study::SiteOutputs outputs;
+                outputs.local.resize(2);
+                for (std::uint32_t i = 0; i < 2 * defects; ++i) {
+                    outputs.labels.push_back(i < defects ? 0 : 1);
+                    outputs.parts.push_back(i);
+                    outputs.folds.push_back(0);
+                    outputs.local[site].push_back(i < defects + alone ? 0.0 : 1.0);
+                    outputs.gossip.push_back(i < defects + together ? 0.0 : 1.0);
+                }
+                return computeSiteStatistics(study, site, outputs, site);
+            };
+            study::conclude(study, {statisticsOf(0, 60, 60), statisticsOf(1, missedAlone, missedTogether)});
+            return study;
+        };
+        QCOMPARE(studyWith(8, 4).mainArm(), StudyArm::local);
+        const Study gaining = studyWith(12, 4);
+        QCOMPARE(gaining.mainArm(), StudyArm::gossip);
+        QVERIFY(studyPage(gaining).explanation.str().ends_with(
+            "Site H gains most: of 20 defects, it misses 12 alone and 4 together."));
+        const Study losing = studyWith(4, 12);
+        QCOMPARE(losing.mainArm(), StudyArm::local);
+        QVERIFY(studyPage(losing).explanation.str().ends_with(
+            "Site H loses most: of 20 defects, it misses 4 alone and 12 together."));
     }
 
     void moreDetailIsOfferedOnlyWhereItMayHelp()
@@ -100,7 +144,8 @@ private Q_SLOTS:
         QVERIFY(studyPage(study).nextStep.str().find("absent or misplaced") != std::string::npos);
         study.arms[std::size_t(StudyArm::gossip)]->bySite[1].mistakes[2] = 60;
         QCOMPARE(studyPage(study).kinds.text.str(), std::string("“crack” 60 of 100 · “dent” 20 of 100"));
-        QVERIFY(studyPage(study).nextStep.str().find("“crack”: it misses 60 of 100, against 20") != std::string::npos);
+        QVERIFY(studyPage(study).nextStep.str().find("“crack” at all, since it misses 60 of 100, against 20") !=
+                std::string::npos);
     }
 
     void aFewDefectsAreCountedAndNoneGiveNoMissRate()
@@ -159,12 +204,17 @@ private Q_SLOTS:
         outputs.local.assign(2, outputs.gossip);
         QVERIFY(study::conclude(
             study, {computeSiteStatistics(study, 0, outputs, 0), computeSiteStatistics(study, 1, outputs, 1)}));
-        QVERIFY(study.arm(StudyArm::gossip)->own.mean > 0.25);
+        QCOMPARE(study.arm(StudyArm::gossip)->own.mean, 4.0 / 26.0);
+        Study ofVersion3 = study;
+        ofVersion3.arms[std::size_t(StudyArm::gossip)]->own.mean = 0.27;
+        ofVersion3.ownGain.mean = -0.01;
+        QCOMPARE(parseStudyJson(studyJson(ofVersion3))->arm(StudyArm::gossip)->own.mean, 4.0 / 26.0);
+        QCOMPARE(parseStudyJson(studyJson(ofVersion3))->ownGain.mean, 0.0);
 
         const StudyPage page = studyPage(study);
         const std::string share = page.charts.front().bars.front().text.str();
         QVERIFY2(share.starts_with("15"), share.c_str());
-        QCOMPARE(page.kinds.text.str(), std::string("“dent” 4 of 26"));
+        QCOMPARE(page.kinds.text.str(), std::string("4 of 26"));
         QVERIFY(page.headline.str().find("misses " + share) != std::string::npos);
         QVERIFY(page.explanation.str().find(share + " against " + share) != std::string::npos);
         QCOMPARE(page.sites.back().back().str(), share);

@@ -636,7 +636,7 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
     QTest::keyClick(list, Qt::Key_C);
-    QVERIFY(shows("Labeled new images: 0 of"));
+    QVERIFY(shows(" are NG · 0 of"));
     m_rig.language().setChoice("ja");
     processPendingEvents();
     QCOMPARE(clippedTexts(&window()), QStringList());

@@ -61,13 +61,14 @@ QString ReviewListModel::captionOf(std::size_t sample) const
     const PredictedSample& predicted = m_review->sample(sample);
     const datasets::Correction* correction = m_review->correctionOf(sample);
     const bool isLeftOut = m_review->labelOf(sample) == kNone;
-    const QString label = isLeftOut ? tr("left out") : QString::fromStdString(m_review->labelOf(sample));
+    const QString label =
+        isLeftOut ? tr("left out") : QString::fromStdString(m_review->titleOf(m_review->labelOf(sample)));
     if (correction != nullptr && correction->isChange() && !correction->was.empty()) {
-        return tr("%1 (was %2)").arg(label, QString::fromStdString(correction->was));
+        return tr("%1 (was %2)").arg(label, QString::fromStdString(m_review->titleOf(correction->was)));
     }
     QString caption = label;
     if (label.isEmpty()) {
-        caption = QString::fromStdString(predicted.answer) + u'?';
+        caption = QString::fromStdString(m_review->titleOf(predicted.answer)) + u'?';
     }
     if (!predicted.site.empty()) {
         caption += QStringLiteral(" · ") + QString::fromStdString(predicted.site);

@@ -5,6 +5,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/prediction_panel.h"
+#include "ui/common/model/site_question.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/step_layout.h"
 #include "ui/common/theme/theme.h"
@@ -16,7 +17,6 @@
 #include <QComboBox>
 #include <QDropEvent>
 #include <QFileDialog>
-#include <QInputDialog>
 #include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
@@ -61,10 +61,14 @@ QString reviewHeadline(const Study& study)
     return ReviewScreen::tr("Is the model wrong, or the label?");
 }
 
-/// \param trial  The mistakes of the model on the new images that have a label.
-QString trialHeadline(const RepeatComparison::Counts& trial, const StudyData& data)
+QString trialHeadline(const Review& review, const StudyData& data)
 {
+    const RepeatComparison::Counts trial = review.trial();
     QStringList counts;
+    if (data.goodClass && review.newVerdicts().judged > 0) {
+        const Review::Verdicts verdicts = review.newVerdicts();
+        counts << ReviewScreen::tr("%L1 of %L2 are NG").arg(verdicts.rejected).arg(verdicts.judged);
+    }
     if (trial.defects > 0) {
         const QString mistakes =
             data.goodClass ? ReviewScreen::tr("%L1 of %L2 defects missed") : ReviewScreen::tr("%L1 of %L2 wrong");
@@ -76,7 +80,7 @@ QString trialHeadline(const RepeatComparison::Counts& trial, const StudyData& da
     if (counts.isEmpty()) {
         return ReviewScreen::tr("Try the model on new samples.");
     }
-    return ReviewScreen::tr("Labeled new images: %1").arg(counts.join(QStringLiteral(" · ")));
+    return counts.join(QStringLiteral(" · "));
 }
 
 /// Returns a table cell that draws one piece of a horizontal bar.
@@ -93,7 +97,7 @@ QString missesByKindHtml(const Study& study)
     constexpr std::size_t kMaxKinds = 6;
     std::vector<KindResult> kinds = missesOnThisNode(study);
     kinds.resize(std::min(kinds.size(), kMaxKinds));
-    if (kinds.empty()) {
+    if (kinds.empty() || (study.data.goodClass && study.data.classes.size() == 2)) {
         return {};
     }
     QString html = QStringLiteral("<b>%1</b>").arg(ReviewScreen::tr("Missed, by kind"));
@@ -412,7 +416,7 @@ void ReviewScreen::showLabels()
         if (canLabel) {
             classes = m_review->classes();
         }
-        m_panel->setLabels(classes, m_review->labelOf(*sample));
+        m_panel->setLabels(*m_review, classes, m_review->labelOf(*sample));
     }
 }
 
@@ -455,7 +459,7 @@ void ReviewScreen::refresh()
     const bool hasSamples = m_samples->rowCount() > 0;
     m_headline->setFont(uiFont(26, true));
     if (showsNewSamples) {
-        m_headline->setText(trialHeadline(m_review->trial(), study().data));
+        m_headline->setText(trialHeadline(*m_review, study().data));
     } else {
         m_headline->setText(reviewHeadline(study()));
     }
@@ -557,28 +561,8 @@ void ReviewScreen::dropEvent(QDropEvent* event)
     QTimer::singleShot(0, this, [this, paths = droppedLocalPaths(*event->mimeData())] { predict(paths); });
 }
 
-/// Returns nullopt if the user cancels. With a single site, there is nothing to ask.
-std::optional<std::string> ReviewScreen::askForSite(const std::vector<std::string>& sites)
-{
-    if (sites.size() == 1) {
-        return sites.front();
-    }
-    QStringList names;
-    std::ranges::transform(sites, std::back_inserter(names), QString::fromStdString);
-    const int filteredSite = std::max(0, int(names.indexOf(m_site->currentData().toString())));
-    bool isAccepted = false;
-    const QString question =
-        study().data.isTable ? tr("From which site are the rows that name none?") : tr("From which site are they?");
-    const QString name = QInputDialog::getItem(this, tr("Site"), question, names, filteredSite, false, &isAccepted);
-    if (!isAccepted) {
-        return std::nullopt;
-    }
-    return name.toStdString();
-}
-
-/// Gives each of \p paths the model of its site, as it would be exported. It asks for the site of the paths that name
-/// none, and returns nullopt if the user cancels.
-std::optional<std::vector<NewFiles>> ReviewScreen::assignModels(const QStringList& paths)
+/// Gives each of \p paths the model of its site, as it would be exported. Returns nullopt if the user cancels.
+std::optional<std::vector<NewFiles>> ReviewScreen::assignModels(const QStringList& paths, UnnamedSite unnamed)
 {
     const StudyModel chosen = *m_session.modelChoice().model();
     std::map<std::string, StudyModel> modelsBySite;
@@ -594,8 +578,12 @@ std::optional<std::vector<NewFiles>> ReviewScreen::assignModels(const QStringLis
     std::vector<NewFiles> batches;
     for (const auto& [namedSite, pathsOfSite] : sortBySite(files, sites)) {
         std::optional<std::string> site = namedSite;
-        if (namedSite.empty()) {
-            site = askForSite(sites);
+        if (namedSite.empty() && unnamed == UnnamedSite::assume) {
+            site = sites.front();
+        } else if (namedSite.empty()) {
+            const QString question = study().data.isTable ? tr("From which site are the rows that name none?")
+                                                          : tr("From which site are they?");
+            site = askForSite(this, question, sites, m_site->currentData().toString());
         }
         if (!site) {
             return std::nullopt;
@@ -611,22 +599,31 @@ void ReviewScreen::predict(const QStringList& paths)
     if (!m_review || paths.value(0).isEmpty()) {
         return;
     }
-    if (const std::optional<std::vector<NewFiles>> batches = assignModels(paths)) {
-        startPredicting(*batches);
-    }
+    // The rows of a table usually name their sites, which is known only once they have been read.
+    startPredicting(paths, study().data.isTable && study().hasSites() ? UnnamedSite::assume : UnnamedSite::ask);
 }
 
-void ReviewScreen::startPredicting(const std::vector<NewFiles>& batches)
+void ReviewScreen::startPredicting(const QStringList& paths, UnnamedSite unnamed)
 {
+    const std::optional<std::vector<NewFiles>> batches = assignModels(paths, unnamed);
+    if (!batches) {
+        return;
+    }
     const std::string folder = m_session.study().folder().toStdString();
-    const auto task = [this, batches, folder, studied = study(), review = m_review](const std::stop_token& stop) {
+    const auto task = [this, paths, unnamed, batches, folder, studied = study(),
+                       review = m_review](const std::stop_token& stop) {
         const auto reportProgress = [this, &stop](double share) {
             m_predicting.post([this, share] { m_progress->setValue(int(100.0 * share)); });
             return !stop.stop_requested();
         };
-        const Result<PredictedFiles> predicted = predictFiles(studied, folder, batches, reportProgress);
-        return [this, predicted, review] {
-            if (review == m_review) {  // Another study may have been opened meanwhile.
+        const Result<PredictedFiles> predicted = predictFiles(studied, folder, *batches, reportProgress);
+        return [this, paths, unnamed, predicted, review] {
+            if (review != m_review) {  // Another study may have been opened meanwhile.
+                return;
+            }
+            if (unnamed == UnnamedSite::assume && predicted && predicted->usesSiteOfBatch) {
+                startPredicting(paths, UnnamedSite::ask);
+            } else {
                 showPredictions(predicted);
             }
         };
@@ -682,7 +679,7 @@ void ReviewScreen::watchFolder()
         return;
     }
     const std::shared_ptr<Review> review = m_review;
-    const std::optional<std::vector<NewFiles>> batches = assignModels({folder});
+    const std::optional<std::vector<NewFiles>> batches = assignModels({folder}, UnnamedSite::ask);
     if (!batches) {
         return;
     }

@@ -37,6 +37,9 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
+    /// What to do about files whose path names no site: ask the user, or take the first site for the time being.
+    enum class UnnamedSite { ask, assume };
+
     QWidget* makeFilters();
     void makeFooter(QBoxLayout* footer);
     [[nodiscard]] const Study& study() const;
@@ -57,9 +60,8 @@ private:
     void correct(const std::string& label);
     void finishChange(const Result<void>& stored);
     void predict(const QStringList& paths);
-    std::optional<std::string> askForSite(const std::vector<std::string>& sites);
-    std::optional<std::vector<NewFiles>> assignModels(const QStringList& paths);
-    void startPredicting(const std::vector<NewFiles>& batches);
+    std::optional<std::vector<NewFiles>> assignModels(const QStringList& paths, UnnamedSite unnamed);
+    void startPredicting(const QStringList& paths, UnnamedSite unnamed);
     QStringList addToReview(const PredictedFiles& files);
     void showPredictions(const Result<PredictedFiles>& files);
     void watchFolder();

@@ -15,6 +15,7 @@
 #include <QGridLayout>
 #include <QInputDialog>
 #include <QPushButton>
+#include <cmath>
 
 namespace gossip::ui {
 
@@ -73,6 +74,17 @@ void SamplePanel::showSample(const Study& study, const Review& review,
     m_warning->setVisible(!predicted.warning.text.empty());
 }
 
+/// A sample of the study was judged by a model of its fold, whose score cannot be held against the export's threshold.
+QString SamplePanel::scoreText(const PredictedSample& sample)
+{
+    if (!sample.source.empty()) {
+        return tr("score %1, threshold %2").arg(fixedText(sample.score, 1), fixedText(sample.threshold, 1));
+    }
+    const QString margin = fixedText(std::abs(sample.score - sample.threshold), 1);
+    return sample.score > sample.threshold ? tr("%1 above the threshold").arg(margin)
+                                           : tr("%1 below the threshold").arg(margin);
+}
+
 QString SamplePanel::answerHtml(const PredictedSample& sample, const StudyData& studied)
 {
     QString answer;
@@ -82,7 +94,7 @@ QString SamplePanel::answerHtml(const PredictedSample& sample, const StudyData& 
     } else if (studied.goodClass) {
         const bool isGood = sample.answer == goodClassOf(studied);
         answer = tr("Model: %1").arg(isGood ? u"OK" : u"NG");
-        score = tr("score %1, threshold %2").arg(fixedText(sample.score, 1), fixedText(sample.threshold, 1));
+        score = scoreText(sample);
     } else {
         answer = tr("Model: %1").arg(QString::fromStdString(sample.answer).toHtmlEscaped());
         score = percentText(sample.score, 0);
@@ -91,7 +103,7 @@ QString SamplePanel::answerHtml(const PredictedSample& sample, const StudyData& 
         .arg(QString::number(Px(17).rounded()), answer, score);
 }
 
-void SamplePanel::rebuildButtons()
+void SamplePanel::rebuildButtons(const Review& review)
 {
     constexpr std::size_t kDigitKeys = 9;
     for (QPushButton* old : m_labels->findChildren<QPushButton*>()) {
@@ -100,7 +112,7 @@ void SamplePanel::rebuildButtons()
         old->deleteLater();  // One of them may have caused this call.
     }
     for (std::size_t i = 0; i < std::min(m_classes.size(), kDigitKeys); ++i) {
-        addLabelButton(QString::fromStdString(m_classes[i]), m_classes[i], Qt::Key_1 + int(i));
+        addLabelButton(QString::fromStdString(review.titleOf(m_classes[i])), m_classes[i], Qt::Key_1 + int(i));
     }
     connect(addButton(tr("Other kind…"), Qt::Key_N), &QPushButton::clicked, this, &SamplePanel::askForKind);
     addLabelButton(tr("Leave out"), kNone, Qt::Key_0);
@@ -114,12 +126,12 @@ void SamplePanel::addLabelButton(const QString& text, const std::string& label, 
     connect(button, &QPushButton::clicked, this, [this, label] { Q_EMIT labelChosen(label); });
 }
 
-void SamplePanel::setLabels(const std::vector<std::string>& classes, const std::string& label)
+void SamplePanel::setLabels(const Review& review, const std::vector<std::string>& classes, const std::string& label)
 {
     m_labels->setVisible(!classes.empty());
     if (!classes.empty() && classes != m_classes) {
         m_classes = classes;
-        rebuildButtons();
+        rebuildButtons(review);
     }
     for (QPushButton* button : m_labels->findChildren<QPushButton*>()) {
         button->setChecked(button->property("label") == QString::fromStdString(label));

@@ -24,14 +24,15 @@ public:
     void showSample(const Study& study, const Review& review, const std::shared_ptr<const ReviewImages>& images,
                     std::size_t sample, const QString& name);
     /// Offers \p classes, and marks \p label as the current one. Without classes, there are no buttons.
-    void setLabels(const std::vector<std::string>& classes, const std::string& label);
+    void setLabels(const Review& review, const std::vector<std::string>& classes, const std::string& label);
 
 Q_SIGNALS:
     void labelChosen(const std::string& label);  ///< As for Review::correct().
 
 private:
+    static QString scoreText(const PredictedSample& sample);
     static QString answerHtml(const PredictedSample& sample, const StudyData& studied);
-    void rebuildButtons();
+    void rebuildButtons(const Review& review);
     void addLabelButton(const QString& text, const std::string& label, const QKeySequence& key);
     QPushButton* addButton(const QString& text, const QKeySequence& key);
     void askForKind();

@@ -78,7 +78,8 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
     parts.body->addWidget(m_prices, 0, Qt::AlignLeft);
     parts.body->addWidget(m_failure);
     parts.body->addStretch(1);
-    parts.footer->addStretch();
+    parts.footer->addWidget(makePlainLabel(tr("A description and example code are saved beside the model."), "muted"),
+                            1);
     parts.footer->addWidget(m_progress);
     parts.footer->addWidget(m_fixedSize);
     parts.footer->addWidget(m_heatMap);

@@ -53,18 +53,12 @@ double plannedSeconds(const Scenario& scenario)
     return hasOtherLimit ? 0.0 : scenario.stop.seconds;
 }
 
-/// Centralized training sends its data before it begins, and nothing afterward.
-double uploadedBytes(const LabRun& run)
-{
-    return run.summary ? double(run.summary->dataUpload.bytes) : 0.0;
-}
-
 /// Returns the least traffic that \p run has had at any record after its first message.
 double firstTraffic(const LabRun& run)
 {
     const SeriesBuffer& traffic = run.curves().traffic;
     for (std::size_t i = 0; i < traffic.size(); ++i) {
-        if (const double bytes = uploadedBytes(run) + traffic.at(i).y(); bytes > 0.0) {
+        if (const double bytes = double(run.upload().bytes) + traffic.at(i).y(); bytes > 0.0) {
             return bytes;
         }
     }
@@ -79,7 +73,7 @@ report::Axis trafficAxis(const std::vector<LabRunPtr>& runs)
     double least = HUGE_VAL;
     double most = 1.0;
     for (const LabRunPtr& run : runs) {
-        const double total = uploadedBytes(*run) + run->curves().traffic.valueAt(HUGE_VAL);
+        const double total = double(run->upload().bytes) + run->curves().traffic.valueAt(HUGE_VAL);
         first = std::min(first, firstTraffic(*run));
         least = std::min(least, total);
         most = std::max(most, total);
@@ -176,7 +170,7 @@ double ChartContents::positionOf(const LabRun& run, double timeS) const
     case Against::epochs:
         return run.curves().epochs.valueAt(timeS);
     case Against::traffic:
-        return uploadedBytes(run) + run.curves().traffic.valueAt(timeS);
+        return double(run.upload().bytes) + run.curves().traffic.valueAt(timeS);
     case Against::time:
         break;
     }
@@ -190,7 +184,7 @@ double ChartContents::timeAt(const LabRun& run, Against against, double x)
     }
     const bool isTraffic = against == Against::traffic;
     const SeriesBuffer& progress = isTraffic ? run.curves().traffic : run.curves().epochs;
-    const double value = isTraffic ? x - uploadedBytes(run) : x;
+    const double value = isTraffic ? x - double(run.upload().bytes) : x;
     return value > progress.valueAt(HUGE_VAL) ? HUGE_VAL : progress.timeOf(value);
 }
 

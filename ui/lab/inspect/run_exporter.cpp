@@ -9,6 +9,7 @@
 #include "engine/scenario/effective_settings.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
+#include "ui/common/model/site_question.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
 #include "ui/lab/session/run_comparison.h"
@@ -16,7 +17,6 @@
 #include "ui/report/report_file.h"
 
 #include <QDir>
-#include <QInputDialog>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTemporaryDir>
@@ -128,7 +128,8 @@ void RunExporter::exportModel(const LabRunPtr& run)
     if (!choice) {
         return;
     }
-    const std::optional<QString> site = askForSite(RunModel(*run, *choice).sites());
+    const std::vector<std::string> sites = RunModel(*run, *choice).sites();
+    const std::optional<std::string> site = askForSite(m_window, tr("At which site will the model be used?"), sites);
     if (!site) {
         return;
     }
@@ -138,7 +139,7 @@ void RunExporter::exportModel(const LabRunPtr& run)
     }
     // The run may have ended while the dialogs were open.
     const RunModel model(*run, *choice);
-    start([model, path, site] { return model.save(path.toStdString(), site->toStdString()); }, path, {run});
+    start([model, path, site] { return model.save(path.toStdString(), *site); }, path, {run});
 }
 
 void RunExporter::start(const ExportTask& task, const QString& path, const std::vector<LabRunPtr>& runs)
@@ -183,18 +184,6 @@ std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
         return ModelChoice();
     }
     return std::nullopt;
-}
-
-/// Returns an empty name without asking unless there are several \p sites. Returns nullopt if the user cancels.
-std::optional<QString> RunExporter::askForSite(const QStringList& sites) const
-{
-    if (sites.size() < 2) {
-        return QString();
-    }
-    bool isAccepted = false;
-    const QString site = QInputDialog::getItem(
-        m_window, tr("Export the model"), tr("At which site will the model be used?"), sites, 0, false, &isAccepted);
-    return isAccepted ? std::optional(site) : std::nullopt;
 }
 
 QString RunExporter::askForPath(Kind kind, const QString& suggestion) const

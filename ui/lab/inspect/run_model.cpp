@@ -8,6 +8,7 @@ namespace gossip::ui {
 
 RunModel::RunModel(const LabRun& run, ModelChoice choice)
     : m_isTraining(run.scenario.workload == Workload::training),
+      m_isFold(run.scenario.dataset.split.fold > 0),
       m_choice(choice),
       m_folder(run.folder.toStdString())
 {
@@ -19,14 +20,17 @@ RunModel::RunModel(const LabRun& run, ModelChoice choice)
     }
 }
 
-QStringList RunModel::sites() const
+std::vector<std::string> RunModel::sites() const
 {
+    if (!m_isFold) {  // Any other model has no sites, and may be too large to read while the user waits.
+        return {};
+    }
     // If the model cannot be read, save() reports why.
     const Result<TrainedModel> model = m_engine ? m_engine->trainedModel(m_choice) : readModel(m_file);
-    QStringList names;
+    std::vector<std::string> names;
     if (model) {
         for (const SiteCalibration& site : model->sites()) {
-            names << QString::fromStdString(site.name);
+            names.push_back(site.name);
         }
     }
     return names;

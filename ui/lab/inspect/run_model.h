@@ -22,7 +22,7 @@ public:
     /// Returns false for a workload without a model, and for a run folder without a model file.
     [[nodiscard]] bool exists() const { return m_isTraining && (m_engine || !m_file.empty()); }
     /// Returns the sites for which the model has a threshold or a scaling, as that of a study's fold has.
-    [[nodiscard]] QStringList sites() const;
+    [[nodiscard]] std::vector<std::string> sites() const;
     /// Writes the model in the format of the path's extension.
     /// \param site  One of sites(), if there are several.
     /// \return Warnings about the model.
@@ -31,6 +31,7 @@ public:
 
 private:
     bool m_isTraining;
+    bool m_isFold;
     ModelChoice m_choice;
     std::string m_folder;
     std::string m_file;             ///< The model in the folder, if there is one.

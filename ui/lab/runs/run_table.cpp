@@ -157,7 +157,7 @@ std::vector<RunTable::Column> RunTable::targetColumns() const
     const double target = shown.workload == Workload::training ? shown.effectiveTargetAccuracy() : 0.0;
     if (target <= 0.0) {
         const auto duration = [](const LabRun& run) {
-            const double seconds = run.totals().timeS + (run.summary ? run.summary->dataUpload.seconds : 0.0);
+            const double seconds = run.totalSeconds();
             return Cell{secondsText(seconds, run.scenario.recordingEveryS), seconds};
         };
         return {{tr("Time"), duration}};

@@ -295,6 +295,14 @@ bool LabRun::hasSavedResult() const
     return !engine && summary && summary->score;
 }
 
+Transfer LabRun::upload() const
+{
+    if (summary) {
+        return summary->dataUpload;
+    }
+    return dataset ? transferBeforeTraining(scenario, *dataset) : Transfer();
+}
+
 MetricsRow LabRun::totals() const
 {
     MetricsRow row;
@@ -303,9 +311,7 @@ MetricsRow LabRun::totals() const
     } else if (m_latest.measured) {
         row = m_latest.measured->metrics;
     }
-    if (summary) {
-        row.bytesSent += summary->dataUpload.bytes;
-    }
+    row.bytesSent += upload().bytes;
     return row;
 }
 

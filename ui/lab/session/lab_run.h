@@ -98,9 +98,10 @@ public:
     /// Returns report::runNotes(), or nothing before the run has ended.
     [[nodiscard]] std::vector<LocalizedText> notes() const;
     [[nodiscard]] const std::string& dataKey() const;  ///< See dataKeyOf().
-    /// Returns the latest measurements, also while the run awaitsCurves. The traffic includes the upload for
-    /// centralized training.
+    [[nodiscard]] Transfer upload() const;             ///< Returns Summary::dataUpload, also before the run has ended.
+    /// Returns the latest measurements, also while the run awaitsCurves. The traffic includes the upload().
     [[nodiscard]] MetricsRow totals() const;
+    [[nodiscard]] double totalSeconds() const { return totals().timeS + upload().seconds; }
     [[nodiscard]] bool hasStarted() const { return m_latest.status.faults != nullptr; }  ///< True after one update.
     [[nodiscard]] const LabMoment& latest() const { return m_latest; }
     /// Returns the run as it was at \p timeS, with the last measurements that had been taken by then.

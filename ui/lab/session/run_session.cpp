@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/remote/node/node.h"
 #include "engine/run/metrics/learning_check.h"
+#include "engine/study/study_fold.h"
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/sources/follower_source.h"
@@ -382,7 +383,7 @@ double RunSession::paceWithTimeToClick(const Scenario& scenario)
     if (scenario.stop.steps == 0) {
         return 1.0;
     }
-    const double durationS = double(scenario.stop.steps) / scenario.workers.count * scenario.workers.stepMs / 1000.0;
+    const double durationS = secondsOfSteps(scenario);
     double chosen = kPaces.front();
     for (const double pace : kPaces) {
         if (durationS / pace >= kMinRealS) {
