@@ -22,6 +22,8 @@ gossip_add_module(gossip_datasets_catalog catalog inference
     LIBRARIES PNG::PNG gossip::xxhash)
 gossip_add_module(gossip_datasets_review proposal review
     MODULES gossip_datasets_catalog)
+gossip_add_module(gossip_datasets_homework homework
+    MODULES gossip_datasets_io gossip_scenario_keys)
 gossip_add_layer(gossip_datasets)
 
 # Qt decodes JPEG, BMP, WebP and 8-bit Netpbm files. A build without Qt imports no images.

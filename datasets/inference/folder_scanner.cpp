@@ -4,6 +4,7 @@
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/platform/file_handle.h"
+#include "engine/core/platform/junk_files.h"
 
 #include <algorithm>
 #include <utility>
@@ -109,7 +110,7 @@ std::error_code FolderScanner::list(const std::string& name, bool isThorough)
     }
     for (; !failure && entry != fs::directory_iterator(); entry.increment(failure)) {
         const std::string own = entry->path().filename().string();
-        if (isJunkFileName(own)) {
+        if (platform::isJunkFileName(own)) {
             continue;
         }
         std::error_code vanished;

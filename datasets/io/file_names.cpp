@@ -4,6 +4,7 @@
 #include "datasets/io/text_encoding.h"
 #include "datasets/io/unicode_normalization.h"
 #include "engine/core/list_search.h"
+#include "engine/core/platform/junk_files.h"
 #include "engine/core/text/ascii.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
@@ -65,12 +66,28 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source)
     }
 }
 
-bool isJunkFileName(std::string_view name)
+std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBackslashes)
 {
-    static constexpr auto kNames = std::to_array<std::string_view>(
-        {"thumbs.db", "desktop.ini", "$recycle.bin", "system volume information", "__macosx", "@eadir", "#recycle",
-         "#snapshot", "@recycle", "@recently-snapshot", "@__thumb", "trashbox", "~snapshot", "lost+found"});
-    return name.empty() || name.front() == '.' || name.starts_with("~$") || contains(kNames, toLowerAscii(name));
+    if (allowBackslashes) {
+        std::replace(name.begin(), name.end(), '\\', '/');
+    }
+    std::string tidy;
+    for (const std::string_view part : pathComponents(name)) {
+        if (part.empty() || part == ".") {
+            continue;
+        }
+        if (platform::isJunkFileName(part)) {  // Also matches "..".
+            return std::nullopt;
+        }
+        if (!tidy.empty()) {
+            tidy += '/';
+        }
+        tidy += part;
+    }
+    if (tidy.empty()) {
+        return std::nullopt;
+    }
+    return tidy;
 }
 
 bool looksLikeImage(std::string_view name)

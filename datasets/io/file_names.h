@@ -3,6 +3,7 @@
 
 #include "engine/core/spec/import_spec.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_set>
@@ -15,9 +16,9 @@ namespace gossip::datasets {
 /// characters. The names come from one system, so the encoding is detected from all of them together.
 void normalizeNames(std::vector<std::string>& names, const std::string& source);
 
-/// Returns true for hidden files and the clutter of operating systems and file servers, such as Thumbs.db and @eaDir.
-/// \param name  A single file or folder name without its parent folders.
-bool isJunkFileName(std::string_view name);
+/// Removes "." and empty components. Returns nullopt if the path leads out of the source or refers to a junk file.
+/// \param allowBackslashes  Whether backslashes in \p name are path separators.
+std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBackslashes);
 
 /// Returns true if the last name of a path has an image extension, including those of unsupported formats, or consists
 /// of digits only.

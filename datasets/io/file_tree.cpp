@@ -12,31 +12,6 @@
 namespace gossip::datasets {
 namespace {
 
-/// Removes "." and empty components. Returns nullopt if the path leads out of the source or refers to a junk file.
-std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBackslashes)
-{
-    if (allowBackslashes) {
-        std::replace(name.begin(), name.end(), '\\', '/');
-    }
-    std::string tidy;
-    for (const std::string_view part : pathComponents(name)) {
-        if (part.empty() || part == ".") {
-            continue;
-        }
-        if (isJunkFileName(part)) {  // Also matches "..".
-            return std::nullopt;
-        }
-        if (!tidy.empty()) {
-            tidy += '/';
-        }
-        tidy += part;
-    }
-    if (tidy.empty()) {
-        return std::nullopt;
-    }
-    return tidy;
-}
-
 using FolderSet = std::set<std::string, std::less<>>;  ///< Each path ends with a slash.
 
 /// Returns the subfolders that hold a study, a run or a comparison.

@@ -3,6 +3,7 @@
 
 #include "datasets/io/file_names.h"
 #include "engine/core/platform/file_handle.h"
+#include "engine/core/platform/junk_files.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -78,7 +79,7 @@ private:
         }
         std::error_code vanished;
         if (entry.is_directory(vanished)) {
-            if (isJunkFileName(relativePath.filename().string())) {
+            if (platform::isJunkFileName(relativePath.filename().string())) {
                 return {};
             }
             return enter(relativePath);

@@ -291,6 +291,7 @@ std::string Review::csv(std::span<const std::size_t> indices) const
             score = formatShortest(each.score);
             if (m_data.goodClass) {
                 verdict = each.answer == goodClassOf(m_data) ? "OK" : "NG";
+                verdict += each.warning.text.empty() ? "" : "?";
                 threshold = formatShortest(each.threshold);
             }
         }

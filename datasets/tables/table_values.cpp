@@ -97,7 +97,7 @@ std::optional<CellProblem> findCellProblem(const FeatureColumn& column, std::str
         return CellProblem{.text = GOSSIP_TEXT("\"%1\" is \"%2\", which is an overload or error code"),
                            .isRejection = true};
     }
-    return CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is far outside the training range")};
+    return CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is far from the usual values")};
 }
 
 /// Encodes the rows of one table for prediction. Each object can be used once.

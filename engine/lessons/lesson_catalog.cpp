@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lessons/lesson_catalog.h"
 
+#include "engine/core/platform/junk_files.h"
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/standard_folders.h"
 #include "engine/core/text/string_utils.h"
@@ -23,8 +24,7 @@ std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
     for (fs::directory_iterator each(parent, failed); !failed && each != fs::directory_iterator();
          each.increment(failed)) {
         std::error_code gone;
-        const bool isHidden = each->path().filename().string().starts_with('.');
-        if (each->is_directory(gone) && !isHidden) {
+        if (each->is_directory(gone) && !platform::isJunkFileName(each->path().filename().string())) {
             folders.push_back(each->path());
         }
     }

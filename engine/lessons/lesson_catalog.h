@@ -10,6 +10,9 @@
 /// Locates the lessons installed on this PC.
 namespace gossip {
 
+/// The id of the first bundled lesson, whose steps come after a GossipByHand.
+inline constexpr const char* kByHandLesson = "00-by-hand";
+
 /// Returns the directory of the user's own lessons, which has one subdirectory per lesson.
 std::filesystem::path userLessonsFolder();
 

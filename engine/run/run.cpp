@@ -2,6 +2,7 @@
 #include "engine/run/run.h"
 
 #include "engine/learning/model_files/model_export.h"
+#include "engine/run/metrics/whole_exchanges.h"
 #include "engine/run/run_engine.h"
 
 #include <thread>
@@ -106,7 +107,13 @@ void Run::setSingleStepping(bool isOn)
 {
     Scheduler& scheduler = m_engine->scheduler();
     if (isOn && scheduler.isCallerDriven()) {
-        m_engine->updates().watchMixes([&scheduler] { scheduler.pause(); });
+        m_engine->updates().watchMixes([&scheduler, exchanges = WholeExchanges(scenario())](const Mix& mix) mutable {
+            std::optional<Mix> exchange = exchanges.add(mix);
+            if (exchange) {
+                scheduler.pause();
+            }
+            return exchange;
+        });
     } else {
         m_engine->updates().watchMixes(nullptr);
     }

@@ -138,7 +138,8 @@ public:
     /// \return false if the run has ended
     bool runUntil(double untilS);
     void setHorizon(double untilS);  ///< Like runUntil(), but returns at once, and may be called while paused.
-    /// Simulated clock only: while this is on, the run reports every mix, and pauses at the end of that instant.
+    /// Simulated clock only: while this is on, the run reports its WholeExchanges, and pauses after each instant that
+    /// has one.
     void setSingleStepping(bool isOn);
     /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
     /// A fault that concerns only replicas that this run does not have is dropped silently.

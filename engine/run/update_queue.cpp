@@ -44,17 +44,21 @@ void UpdateQueue::onActivity(const Activity& activity)
 void UpdateQueue::onMix(const Mix& mix)
 {
     const Lock lock(m_mutex);
-    if (m_afterMix) {
-        m_mixes.push_back(mix);
-        m_afterMix();
+    if (!m_mixFilter) {
+        return;
+    }
+    if (std::optional<Mix> kept = m_mixFilter(mix)) {
+        m_mixes.push_back(std::move(*kept));
     }
 }
 
-void UpdateQueue::watchMixes(std::function<void()> afterMix)
+void UpdateQueue::watchMixes(MixFilter filter)
 {
     const Lock lock(m_mutex);
-    m_afterMix = std::move(afterMix);
-    m_wantsMixes = bool(m_afterMix);
+    if (bool(filter) != bool(m_mixFilter)) {  // A filter that is at work may be waiting for half of an exchange.
+        m_mixFilter = std::move(filter);
+    }
+    m_wantsMixes = bool(m_mixFilter);
 }
 
 void UpdateQueue::onRecord(const Record& record)

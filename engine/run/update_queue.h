@@ -22,9 +22,10 @@ public:
     void onActivity(const Activity& activity) override;
     void onMix(const Mix& mix) override;
     [[nodiscard]] bool wantsMixes() const override { return m_wantsMixes.load(std::memory_order_relaxed); }
-    /// Keeps every mix and then calls \p afterMix, or stops doing so if that is empty.
+    /// Passes every mix to \p filter and keeps what that returns, or stops doing so if it is empty.
     /// The call happens under this queue's lock and that of the worker, so it must not use either of them.
-    void watchMixes(std::function<void()> afterMix);
+    using MixFilter = std::function<std::optional<Mix>(const Mix&)>;
+    void watchMixes(MixFilter filter);
     void onEvent(const Event& event) override;
     void onMessage(const MessageTrace& trace) override;
     void onRecord(const Record& record);
@@ -42,7 +43,7 @@ private:
     const std::vector<int> m_tracedWorkers;
     Mutex m_mutex;
     std::atomic<bool> m_wantsMixes{false};
-    std::function<void()> m_afterMix GOSSIP_GUARDED_BY(m_mutex);
+    MixFilter m_mixFilter GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Mix> m_mixes GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Activity> m_activities GOSSIP_GUARDED_BY(m_mutex);
     std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);

@@ -84,10 +84,15 @@ Result<std::string> readRuleFile(const std::string& path)
     if (!text) {
         return error(GOSSIP_TEXT("%1 cannot be read. Choose a Lua file or a scenario file."), {path});
     }
-    if (lowercaseExtension(path) == "json") {
-        return ruleInScenarioFile(*text, path);
+    return ruleInFile(*text, path);
+}
+
+Result<std::string> ruleInFile(const std::string& text, const std::string& name)
+{
+    if (lowercaseExtension(name) == "json") {
+        return ruleInScenarioFile(text, name);
     }
-    return ruleInLuaFile(*text, path);
+    return ruleInLuaFile(text, name);
 }
 
 }  // namespace gossip

@@ -20,5 +20,7 @@ Settings ruleSettings(const std::string& text);
 /// Returns the text of a Lua file, or the rule of a scenario file (.json), whose other settings are ignored. The file
 /// need not be trusted, and the rule need not compile. An error names the file.
 Result<std::string> readRuleFile(const std::string& path);
+/// Returns the same for a file called \p name whose content is \p text.
+Result<std::string> ruleInFile(const std::string& text, const std::string& name);
 
 }  // namespace gossip

@@ -440,6 +440,18 @@
         <source>%1, the model misses %2 of %3 defects at %4 false alarms, after %5.</source>
         <translation>%1、%5の後、過検出率%4で不良%3件のうち%2件を見逃します。</translation>
     </message>
+    <message>
+        <source>%1 and %2 swap their models, and each takes %3.</source>
+        <translation>%1と%2がモデルを交換し、どちらも%3にします。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 swap their values. %1 takes %3, and %2 goes from %4 to %5. The sum stays.</source>
+        <translation>%1と%2が値を交換します。%1は%3、%2は%4から%5になり、合計は変わりません。</translation>
+    </message>
+    <message>
+        <source>%2 pushes to %1, and gives it half of its weight. Only %1 averages, by their weights: %3</source>
+        <translation>%2が%1へ、重みの半分と一緒にプッシュします。%1だけが重み付きで平均します：%3</translation>
+    </message>
 </context>
 <context>
     <name>SiteQuestion</name>
@@ -849,10 +861,6 @@
     <message>
         <source>&quot;%1&quot; is &quot;%2&quot;, which did not occur in training</source>
         <translation>「%1」の「%2」は学習データになかった値です</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, which is far outside the training range</source>
-        <translation>「%1」の「%2」は学習時の範囲から大きく外れています</translation>
     </message>
     <message>
         <source>the model&apos;s output is not a number; its training may have diverged</source>
@@ -6347,10 +6355,6 @@
         <translation>1件は1個の部品の全方向の画像で、スコアはそのうち最も悪いものです。</translation>
     </message>
     <message>
-        <source>The file scores.csv has every answer, so that all numbers can be checked.</source>
-        <translation>すべての判定はscores.csvにあり、どの数値も検算できます。</translation>
-    </message>
-    <message>
         <source>Balanced accuracy is the mean of the classes’ accuracies.</source>
         <translation>クラス平均正解率は、クラスごとの正解率の平均です。</translation>
     </message>
@@ -8369,10 +8373,6 @@
         <translation>モデルは%2から列「%1」を予測します。%3は使いません。</translation>
     </message>
     <message>
-        <source>This replays fold %1 of the study with these settings, and tests only that fold’s parts. Folds can differ widely, so quote the study’s page, and export the study’s model for the line.</source>
-        <translation>導入評価の%1番目の分割を、現在の設定で再生しています。テストするのは、この分割の部品だけです。分割による差は大きいことがあるため、報告には導入評価のページを、ラインには導入評価のモデルをお使いください。</translation>
-    </message>
-    <message>
         <source>Missed: kinds new to a site</source>
         <translation>見逃し：その拠点で未経験の種類</translation>
     </message>
@@ -8413,24 +8413,12 @@
         <translation>全拠点の合計では、共同学習の効果はほとんどありません（共同%2、単独%1）。</translation>
     </message>
     <message>
-        <source>Site %1 gains most: of %4 defects, it misses %2 alone and %3 together.</source>
-        <translation>最も効果が大きいのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件です。</translation>
-    </message>
-    <message>
-        <source>Site %1 loses most: of %4 defects, it misses %2 alone and %3 together.</source>
-        <translation>最も悪化するのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件です。</translation>
-    </message>
-    <message>
         <source>On new parts like these, expect it to reject %1 to %2 of the good ones.</source>
         <translation>同様の新しい部品では、過検出は%1から%2と見込まれます。</translation>
     </message>
     <message>
         <source>On new parts like these, expect it to miss %1 to %2 of the defects, and to reject %3 to %4 of the good ones.</source>
         <translation>同様の新しい部品では、見逃しは%1から%2、過検出は%3から%4と見込まれます。</translation>
-    </message>
-    <message>
-        <source>Add more defects like those that it missed. That helps little with absent or misplaced components.</source>
-        <translation>見逃したものと同様の不良品を追加してください。ただし、部品の欠落や位置ずれには効果が限られます。</translation>
     </message>
     <message>
         <source>Repeat the study with a neural network, which also learns combinations of columns.</source>
@@ -8511,6 +8499,66 @@
     <message>
         <source>Count the mistakes of both, and replace nothing before that.</source>
         <translation>両方の誤判定を数え、その結果が出るまでは現在の検査を続けてください。</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 files. Choose the folder that holds only the homework.</source>
+        <translation>%1には%2個を超えるファイルがあります。提出物だけを含むフォルダーを指定してください。</translation>
+    </message>
+    <message>
+        <source>There is no file or folder %1</source>
+        <translation>ファイルまたはフォルダー%1がありません</translation>
+    </message>
+    <message>
+        <source>There are more than %1 files that may hold a rule, so none was graded.</source>
+        <translation>ルールの候補が%1個を超えるため、採点していません。</translation>
+    </message>
+    <message>
+        <source>There are several rules, so none was graded: %1</source>
+        <translation>ルールが複数あるため、採点していません：%1</translation>
+    </message>
+    <message>
+        <source>There is no rule, which is a .lua file.</source>
+        <translation>ルール（.luaファイル）がありません。</translation>
+    </message>
+    <message>
+        <source>No homework was found. Each student needs a folder, a zip file or a .lua file.</source>
+        <translation>提出物が見つかりません。学生ごとに、フォルダー、zipファイル、.luaファイルのいずれかが必要です。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is far from the usual values</source>
+        <translation>「%1」の「%2」は通常の値から大きく外れています</translation>
+    </message>
+    <message>
+        <source>This replays fold %1 of the study with these settings. Only that fold’s parts are tested and set the thresholds, so quote the study’s page, and export the study’s model for the line.</source>
+        <translation>導入評価の%1番目の分割を、現在の設定で再生しています。テストもしきい値の設定も、この分割の部品だけで行います。報告には導入評価のページを、ラインには導入評価のモデルをお使いください。</translation>
+    </message>
+    <message>
+        <source>In this test, site %1 gained most: of %4 defects, it missed %2 alone and %3 together.</source>
+        <translation>今回のテストで最も効果が大きかったのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件でした。</translation>
+    </message>
+    <message>
+        <source>In this test, site %1 lost most: of %4 defects, it missed %2 alone and %3 together.</source>
+        <translation>今回のテストで最も悪化したのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件でした。</translation>
+    </message>
+    <message>
+        <source>On new parts like these, expect it to miss %1 to %2 of all defects, and at any one site to reject %3 to %4 of the good parts.</source>
+        <translation>同様の新しい部品では、見逃しは全体で%1から%2、過検出は拠点ごとに%3から%4と見込まれます。</translation>
+    </message>
+    <message>
+        <source>Add more defects like those that it missed.</source>
+        <translation>見逃したものと同様の不良品を追加してください。</translation>
+    </message>
+    <message>
+        <source>In the study’s folder, scores.csv has every score and study.json the thresholds.</source>
+        <translation>導入評価のフォルダーのscores.csvにすべてのスコアが、study.jsonにしきい値があります。</translation>
+    </message>
+    <message>
+        <source>Each site sets the model’s scores and threshold by its own good parts.</source>
+        <translation>スコアとしきい値は、各拠点の良品に合わせて設定します。</translation>
+    </message>
+    <message>
+        <source>This type of model is weak at absent or misplaced components of an assembly.</source>
+        <translation>この種のモデルは、組立品の部品の欠落や位置ずれが苦手です。</translation>
     </message>
 </context>
 <context>
@@ -8624,6 +8672,223 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Chart of the results</source>
         <translation>結果のグラフ</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ByHandBoard</name>
+    <message>
+        <source>weight %1</source>
+        <translation>重み %1</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>PC %1</translation>
+    </message>
+    <message>
+        <source>First number of %1</source>
+        <translation>%1の最初の数</translation>
+    </message>
+    <message>
+        <source>Starts with</source>
+        <translation>最初の数</translation>
+    </message>
+    <message>
+        <source>Type a number from −%1 to %1.</source>
+        <translation>−%1から%1までの数を入力してください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ByHandPage</name>
+    <message>
+        <source>Gossip by hand</source>
+        <translation>手で動かすゴシップ</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>元に戻す</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>最初から</translation>
+    </message>
+    <message>
+        <source>Drop the next message</source>
+        <translation>次のメッセージを破棄</translation>
+    </message>
+    <message>
+        <source>Leave lesson</source>
+        <translation>教材を終了</translation>
+    </message>
+    <message>
+        <source>Gossip probability</source>
+        <translation>ゴシップ確率</translation>
+    </message>
+    <message>
+        <source>Weighted sum</source>
+        <translation>重み付きの合計</translation>
+    </message>
+    <message>
+        <source>Sum</source>
+        <translation>合計</translation>
+    </message>
+    <message>
+        <source>Total weight</source>
+        <translation>重みの合計</translation>
+    </message>
+    <message>
+        <source>True mean (dashed)</source>
+        <translation>真の平均（破線）</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>一時停止</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>開始</translation>
+    </message>
+    <message>
+        <source>Push until they agree</source>
+        <translation>そろうまでプッシュ</translation>
+    </message>
+    <message>
+        <source>Gossip probability %1</source>
+        <translation>ゴシップ確率 %1</translation>
+    </message>
+    <message>
+        <source>Ticks: %1 · Messages: %2</source>
+        <translation>時刻：%1 · メッセージ：%2通</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>%1手</translation>
+    </message>
+    <message>
+        <source>Now with models</source>
+        <translation>次はモデルで</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>次へ</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ByHandTexts</name>
+    <message>
+        <source>Two average</source>
+        <translation>2台で平均</translation>
+    </message>
+    <message>
+        <source>One way</source>
+        <translation>一方向</translation>
+    </message>
+    <message>
+        <source>Weights</source>
+        <translation>重み</translation>
+    </message>
+    <message>
+        <source>Chance</source>
+        <translation>ランダム</translation>
+    </message>
+    <message>
+        <source>Four workers, each a computer, hold one number each. All want to know the mean of the four, but no one collects the numbers. They can only talk in pairs, and that is called gossip. Click two workers, and both take their average. Can you make all four equal in four moves?</source>
+        <translation>4台のPCが数を1つずつ持っています。どのPCも4つの平均を知りたいのですが、数を集める係はいません。できるのは2台ずつの会話だけで、これをゴシップと呼びます。2台をクリックすると、両方がその平均になります。4手ですべて同じ数にできますか。</translation>
+    </message>
+    <message>
+        <source>To average, a worker must wait for the other’s reply. A push needs none: the sender sends its number, and only the receiver takes the average. Click a sender and then a receiver, and watch the sum. Do they still find the true mean?</source>
+        <translation>2台で平均をとるには、相手の返信を待つ必要があります。プッシュなら返信は不要です。送信側は数を送るだけで、受信側だけが平均をとります。送信側、受信側の順にクリックして、合計を見てください。今度も真の平均になるでしょうか。</translation>
+    </message>
+    <message>
+        <source>Now each worker also has a weight, which says how much its number counts. A push carries the number and half of the sender’s weight. The receiver averages by weight, and adds that weight to its own. Push a few times, and watch weight × number, the area of each bar.</source>
+        <translation>今度は各PCが重みも持ちます。重みは、その数をどれだけ重く数えるかを表します。プッシュでは、数と一緒に重みの半分を渡します。受信側は重み付きで平均し、その重みを自分に加えます。何回かプッシュして、重み × 数（棒の面積）を見てください。</translation>
+    </message>
+    <message>
+        <source>In a real network, no one chooses the pairs. At each tick of the clock, every worker decides by chance whether to push, and to whom. The gossip probability says how often it does. Click Start, and move the slider.</source>
+        <translation>実際のネットワークには、相手を決める係もいません。時刻が1つ進むたびに、各PCはプッシュするかどうかと、その相手をランダムに決めます。プッシュする割合がゴシップ確率です。「開始」を押して、スライダーを動かしてください。</translation>
+    </message>
+    <message>
+        <source>All hold %1, the true mean. What one worker gains, the other loses, so the sum is still %2. Four equal numbers with that sum can only be the true mean.</source>
+        <translation>すべて%1になりました。これは真の平均です。一方が増えた分だけ他方が減るため、合計は%2のままです。合計が同じで4つとも等しい数は、真の平均しかありません。</translation>
+    </message>
+    <message>
+        <source>All hold %1, the true mean, but only by luck: a push can change the sum. Start again, and push in another order.</source>
+        <translation>すべて真の平均の%1になりましたが、これは偶然です。プッシュでは合計が変わることがあります。最初からやり直して、別の順でプッシュしてください。</translation>
+    </message>
+    <message>
+        <source>All hold %1, but the true mean is %2. The receiver changes and the sender does not, so nothing makes up for the change, and the sum drifts. Whoever sends most, and earliest, counts too much.</source>
+        <translation>すべて%1になりましたが、真の平均は%2です。受信側だけが変わり、送信側がそれを埋め合わせないため、合計がずれていきます。早く、多く送ったPCの数ほど、重く数えられてしまいます。</translation>
+    </message>
+    <message>
+        <source>All hold %1, and the true mean is %2. A dropped message takes its weight and its part of the weighted sum with it. The workers find the mean of what is left: %3 ÷ %4.</source>
+        <translation>すべて%1になりました。真の平均は%2です。破棄されたメッセージと一緒に、その分の重みと重み付きの合計が失われます。求まるのは、残った分の平均（%3 ÷ %4）です。</translation>
+    </message>
+    <message>
+        <source>All hold %1, the true mean, without a single reply. The sender gives up exactly what the receiver gets, so the weighted sum stays %2 and the total weight 4. This rule is called GoSGD. Now start again, and drop a message.</source>
+        <translation>返信なしで、すべて真の平均の%1になりました。受信側が得る分だけ送信側が手放すため、重み付きの合計は%2、重みの合計は4のままです。この方法をGoSGDと呼びます。次は最初からやり直して、メッセージを1通破棄してみてください。</translation>
+    </message>
+    <message>
+        <source>All hold %1, the true mean, although no one was in charge. A higher probability needs fewer ticks, but sends more at each. A model that learns from data is just a long list of numbers, and gossip averages each of them in the same way.</source>
+        <translation>まとめ役がいなくても、すべて真の平均の%1になりました。確率を上げると早くそろいますが、時刻ごとの通信は増えます。データから学習するモデルも数の長い並びにすぎず、ゴシップはその1つ1つを同じように平均します。</translation>
+    </message>
+    <message>
+        <source>Who averages with %1?</source>
+        <translation>%1と平均をとる相手を選んでください。</translation>
+    </message>
+    <message>
+        <source>Click two workers, or press two of the keys A, B, C and D.</source>
+        <translation>2台をクリックするか、A、B、C、Dのキーを2つ押してください。</translation>
+    </message>
+    <message>
+        <source>To whom does %1 push?</source>
+        <translation>%1がプッシュする相手を選んでください。</translation>
+    </message>
+    <message>
+        <source>Click the sender first, and then the receiver.</source>
+        <translation>送信側、受信側の順にクリックしてください。</translation>
+    </message>
+    <message>
+        <source>No one has pushed at this tick.</source>
+        <translation>この時刻には、どのPCもプッシュしませんでした。</translation>
+    </message>
+    <message>
+        <source>%1 gains %3 and %2 loses %3</source>
+        <translation>%1は%3増え、%2は%3減る</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both take their average.</source>
+        <translation>%1と%2は、どちらも2台の平均になります。</translation>
+    </message>
+    <message>
+        <source>%1, so the sum stays %2.</source>
+        <translation>%1ため、合計は%2のままです。</translation>
+    </message>
+    <message>
+        <source>The two numbers were already alike, so the sum stays %1.</source>
+        <translation>2つの数がすでに同じなので、合計は%1のままです。</translation>
+    </message>
+    <message>
+        <source>%1 changes and %2 does not, so the sum goes from %3 to %4.</source>
+        <translation>%1だけが変わり、%2は変わらないため、合計は%3から%4になります。</translation>
+    </message>
+    <message>
+        <source>%1 pushes its number to %2, which takes the average.</source>
+        <translation>%1が%2へ数をプッシュし、%2が平均をとります。</translation>
+    </message>
+    <message>
+        <source>%1 pushes its number %3 to %2, with half of its weight: %4.</source>
+        <translation>%1が%2へ、数%3と重みの半分（%4）をプッシュします。</translation>
+    </message>
+    <message>
+        <source>Lost: %1</source>
+        <translation>失われた分：%1</translation>
+    </message>
+    <message>
+        <source>The message never arrives, so the weighted sum is now %1, and the total weight %2.</source>
+        <translation>メッセージが届かないため、重み付きの合計は%1、重みの合計は%2になります。</translation>
+    </message>
+    <message>
+        <source>In weight × number, %1, so the weighted sum stays %2.</source>
+        <translation>重み × 数で見ると、%1ため、重み付きの合計は%2のままです。</translation>
     </message>
 </context>
 <context>
@@ -10332,10 +10597,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>あなたの予想：%1</translation>
     </message>
     <message>
-        <source>Make your prediction below, then start the run.</source>
-        <translation>下の欄で予想してから実行してください。</translation>
-    </message>
-    <message>
         <source>The run ended early, so it gives no answer. Start it again.</source>
         <translation>途中で終了したため、結果はありません。もう一度実行してください。</translation>
     </message>
@@ -10666,6 +10927,10 @@ Images of more than 8 bits are always exported this way.</source>
     <message>
         <source>A description and example code are saved beside the model.</source>
         <translation>モデルと一緒に、説明ファイルとサンプルコードも保存します。</translation>
+    </message>
+    <message>
+        <source>Export once for each site, because the file is set to that site’s good parts.</source>
+        <translation>ファイルは各拠点の良品に合わせてあるため、拠点ごとにエクスポートしてください。</translation>
     </message>
 </context>
 <context>
@@ -11368,6 +11633,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>%1 (was %2)</source>
         <translation>%2→%1</translation>
+    </message>
+    <message>
+        <source>%1, but the model says %2</source>
+        <translation>%1（モデルの判定は%2）</translation>
     </message>
 </context>
 <context>

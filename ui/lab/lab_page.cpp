@@ -93,11 +93,7 @@ void LabPage::connectSignals()
     });
     connect(m_controls, &LabControls::failed, this, &LabPage::failed);
     connect(&m_lab, &LabSession::settingsChanged, this, &LabPage::scheduleRefresh);
-    connect(m_tabs, &RuleTabs::restartRequested, this, [this] {
-        if (!m_runBar->isStartBlocked()) {
-            m_lab.restart();
-        }
-    });
+    connect(m_tabs, &RuleTabs::restartRequested, &m_lab, &LabSession::restart);
     connect(m_tabs, &RuleTabs::saved, this, [this](const QString& path) { Q_EMIT exported(path, {}); });
     connect(m_map, &MapPanel::enlargedWorkerChanged, this, &LabPage::refresh);
     connect(m_map, &MapPanel::failed, this, &LabPage::failed);
@@ -156,7 +152,6 @@ void LabPage::setLessonView(const std::optional<LessonView>& view)
     m_map->allowTimeline(!isLesson || isAboutWaiting);
     m_charts->setObservedMetric(lesson.observed);
     m_charts->setMessageBudget(lesson.messageBudget);
-    m_runBar->setStartBlocker(lesson.startBlocker);
     refresh();
 }
 

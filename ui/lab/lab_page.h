@@ -43,7 +43,6 @@ public:
         bool areLinksEditable = false;
         std::string observed;                        ///< See LessonStep::charted.
         std::optional<std::uint64_t> messageBudget;  ///< If set, it is charted instead of `observed`.
-        QString startBlocker;                        ///< If not empty, the reason why no run can be started yet.
     };
     /// Narrows the page to what a lesson needs and hides the list of runs, or shows everything again.
     void setLessonView(const std::optional<LessonView>& view);

@@ -231,17 +231,25 @@ void RunBar::refreshButtons()
     m_start->setMinimumWidth(Px(124).rounded());
     m_stop->setFixedHeight(m_start->sizeHint().height());
     const bool canControl = m_lab.pcs().place() != LabPlace::following;
-    m_start->setEnabled(canControl && (m_lab.control().isInProgress() || m_startBlocker.isEmpty()));
+    m_start->setEnabled(canControl);
     m_stop->setEnabled(canControl && (m_lab.control().isInProgress() || phase == RunPhase::loading));
     m_start->setVisible(canControl);
     m_exchange->setFixedHeight(m_stop->height());
-    m_exchange->setEnabled(m_start->isEnabled());
-    m_exchange->setVisible(m_lab.lesson().isActive() &&
-                           findProtocol(m_lab.settings().scenario().protocol.id)->family == ProtocolFamily::gossip);
+    m_exchange->setVisible(offersSingleExchanges());
     m_replay->setFixedHeight(m_stop->height());
     const bool showsResult = m_lab.canReplay() && !m_lab.lesson().isActive();
     m_replay->setVisible(showsResult);
     m_stop->setVisible(canControl && !showsResult);  // The answer needs the room.
+}
+
+/// Exchanges can be followed in a lesson, and wherever the workers hold plain numbers.
+bool RunBar::offersSingleExchanges() const
+{
+    const LabRunPtr run = m_lab.runInProgress();
+    const Scenario& scenario = run ? run->scenario : m_lab.settings().scenario();
+    const bool canPause = scenario.clock == Clock::simulated && m_lab.pcs().place() == LabPlace::thisPc;
+    const bool isGossip = findProtocol(scenario.protocol.id)->family == ProtocolFamily::gossip;
+    return canPause && isGossip && (m_lab.lesson().isActive() || scenario.workload == Workload::averaging);
 }
 
 QString RunBar::sentence(const QString& advice) const
@@ -261,9 +269,6 @@ QString RunBar::sentence(const QString& advice) const
         return tr("Paused.");
     default:
         break;
-    }
-    if (!m_startBlocker.isEmpty() && !m_lab.control().isActive()) {
-        return m_startBlocker;
     }
     const LabRunPtr& selected = m_lab.history().selected();
     const QString state = selected ? RunTexts::state(*selected) : QString();

@@ -20,9 +20,6 @@ public:
 
     /// \param advice  Shown while there is nothing to say about the run.
     void refresh(const QString& advice);
-    /// While \p reason is not empty, no run can be started and the bar shows it.
-    void setStartBlocker(const QString& reason) { m_startBlocker = reason; }
-    [[nodiscard]] bool isStartBlocked() const { return !m_startBlocker.isEmpty(); }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -33,6 +30,7 @@ private:
     void fitHeightToSentence();
     void startOrPause();
     void refreshButtons();
+    [[nodiscard]] bool offersSingleExchanges() const;
     [[nodiscard]] QString sentence(const QString& advice) const;
     [[nodiscard]] QString withRunNumber(const QString& text) const;
     [[nodiscard]] QStringList notes() const;
@@ -40,7 +38,6 @@ private:
     [[nodiscard]] QString timeHtml() const;
 
     LabSession& m_lab;
-    QString m_startBlocker;
     double m_loadedShare = 0.0;
     QPushButton* m_start;
     QPushButton* m_stop;

@@ -5,6 +5,7 @@
 #include "engine/lessons/lesson.h"
 #include "ui/common/background_job.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lessons/by_hand_session.h"
 
 #include <QObject>
 
@@ -42,6 +43,7 @@ public:
     /// Gives the Lab back the experiment and the settings that it had before. Does nothing if no lesson is active.
     void end();
     [[nodiscard]] bool isActive() const { return m_lesson.has_value(); }
+    [[nodiscard]] ByHandSession& byHand() { return m_byHand; }  ///< It comes before the steps of kByHandLesson.
 
     // The following functions require an active lesson.
     [[nodiscard]] const Lesson& lesson() const { return *m_lesson; }
@@ -79,6 +81,7 @@ private:
     bool m_isLoadingStep = false;  ///< Keeps the step's own settings from overwriting the student's stored work.
     std::vector<StepProgress> m_progress;  ///< Has one element per step.
     LabSettings::State m_labBefore;        ///< What the Lab returns to when the lesson ends.
+    ByHandSession m_byHand;
     BackgroundJob m_grading;
 };
 

@@ -267,7 +267,6 @@ void LessonStrip::restrictLabToStep()
     static const std::map<std::string, LabControl> controlsByName = {
         {"exchange_rate", LabControl::exchangeRate}, {"loss", LabControl::loss}, {"faults", LabControl::faults}};
     const LessonStep& step = m_session.step();
-    const StepProgress& progress = m_session.progress();
     LabPage::LessonView view;
     view.observed = step.charted.empty() ? step.observed : step.charted;
     view.messageBudget = step.pass.maxMessages;
@@ -277,9 +276,6 @@ void LessonStrip::restrictLabToStep()
         } else {
             view.controls.insert(controlsByName.at(name));
         }
-    }
-    if (step.hasAnswer() && !progress.guess && !progress.metrics) {
-        view.startBlocker = tr("Make your prediction below, then start the run.");
     }
     m_lab.setLessonView(view);
 }

@@ -10,6 +10,7 @@
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lessons/by_hand_page.h"
 #include "ui/lessons/lesson_session.h"
 #include "ui/report/report_file.h"
 
@@ -18,6 +19,7 @@
 #include <QFileDialog>
 #include <QPushButton>
 
+#include <QStackedLayout>
 #include <utility>
 
 namespace gossip::ui {
@@ -50,12 +52,33 @@ LessonsPage::LessonsPage(LessonSession& session, QWidget* parent)
     centered->addStretch(1);
     centered->addWidget(makeContent(), 100);
     centered->addStretch(1);
-    auto* column = new QVBoxLayout(this);
+    auto* list = new QWidget;
+    auto* column = new QVBoxLayout(list);
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(scrollable(sheet), 1);
     column->addWidget(makeSeparatorLine());
     column->addLayout(makeStatusRow());  // It stays in view however long the list is.
+
+    ByHandSession& byHand = session.byHand();
+    auto* byHandPage = new ByHandPage(byHand);
+    auto* pages = new QStackedLayout(this);
+    pages->addWidget(list);
+    pages->addWidget(byHandPage);
+    const auto showPage = [pages, list, byHandPage, &byHand] {
+        QWidget* shown = byHand.lesson() ? byHandPage : list;
+        if (shown != pages->currentWidget()) {
+            pages->setCurrentWidget(shown);
+            shown->setFocus();
+        }
+    };
+    showPage();
+    connect(&byHand, &ByHandSession::changed, this, showPage);
+    connect(byHandPage, &ByHandPage::modelsRequested, this, [this, &byHand] {
+        const Lesson lesson = *byHand.lesson();
+        byHand.close();
+        m_session.begin(lesson);
+    });
 }
 
 QWidget* LessonsPage::makeContent()
@@ -73,7 +96,7 @@ QWidget* LessonsPage::makeContent()
     for (const std::filesystem::path& folder : lessonFolders()) {
         column->addWidget(makeSeparatorLine());
         if (const Result<Lesson> lesson = readLesson(folder.string())) {
-            column->addLayout(makeLessonRow(++number, *lesson));
+            column->addLayout(makeLessonRow(number++, *lesson));
         } else {
             const QString name = QString::fromStdString(folder.filename().string());
             column->addWidget(makeLessonLabel(tr("%1: %2").arg(name, engineText(lesson.error())), "error", 13));
@@ -104,8 +127,17 @@ QLayout* LessonsPage::makeLessonRow(int number, const Lesson& lesson)
         row->addWidget(button);
     };
     addButton(tr("Worksheet"), "link", [this, lesson] { saveWorksheet(lesson); });
-    addButton(tr("Start lesson"), "", [this, lesson] { m_session.begin(lesson); });
+    addButton(tr("Start lesson"), "", [this, lesson] { start(lesson); });
     return row;
+}
+
+void LessonsPage::start(const Lesson& lesson)
+{
+    if (lesson.id == kByHandLesson) {
+        m_session.byHand().open(lesson);
+    } else {
+        m_session.begin(lesson);
+    }
 }
 
 QLayout* LessonsPage::makeStatusRow()
@@ -131,7 +163,7 @@ void LessonsPage::openFolder()
     }
     if (const Result<Lesson> lesson = readLesson(folder.toStdString())) {
         showStatus({});
-        m_session.begin(*lesson);
+        start(*lesson);
     } else {
         showStatus(engineText(lesson.error()), true);
     }

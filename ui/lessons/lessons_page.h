@@ -14,6 +14,7 @@ namespace gossip::ui {
 class LessonSession;
 
 /// The list of the bundled lessons and the user's own. It starts them, and saves their worksheets.
+/// "Gossip by hand" takes the place of the list while it is open.
 class LessonsPage : public QWidget {
     Q_OBJECT
 public:
@@ -24,6 +25,7 @@ private:
     QWidget* makeContent();
     QLayout* makeLessonRow(int number, const Lesson& lesson);
     QLayout* makeStatusRow();
+    void start(const Lesson& lesson);
     void openFolder();
     void saveWorksheet(const Lesson& lesson);
     void showStatus(const QString& text, bool isError = false);

@@ -6,7 +6,7 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
-#include "datasets/io/text_encoding.h"
+#include "datasets/homework/homework.h"
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
@@ -16,14 +16,12 @@
 #include "engine/lessons/lesson_catalog.h"
 #include "engine/lessons/lesson_metric_names.h"
 #include "engine/report/worksheet.h"
-#include "engine/scenario/rule_file.h"
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
 #include <filesystem>
 #include <memory>
-#include <set>
 
 namespace gossip::cli {
 
@@ -41,9 +39,10 @@ struct GradeArguments {
 
 /// A row of the table and of the CSV file.
 struct GradedSubmission {
-    std::string path;
+    std::string student;
     Grade grade;
     std::string reason;  ///< The shortfalls, translated.
+    std::string file;    ///< See Submission::ruleFile.
 };
 
 Result<LessonStep> findExercise(const std::filesystem::path& name)
@@ -67,81 +66,35 @@ Result<LessonStep> findExercise(const std::filesystem::path& name)
     return error("%1 is not an exercise. Choose one of %2", {name.string(), formatNameList(exercises)});
 }
 
-/// Adds \p path or, if it is a folder, the files below it that are not hidden. An empty folder counts as a file, so
-/// that a student who has handed in nothing gets a row too.
-void collectSubmissions(const std::filesystem::path& path, std::set<std::string>& files)
-{
-    std::error_code notAFolder;
-    bool hasEntries = false;
-    for (const auto& entry : std::filesystem::directory_iterator(path, notAFolder)) {
-        if (entry.path().filename().string().starts_with('.')) {
-            continue;
-        }
-        hasEntries = true;
-        if (entry.is_symlink()) {  // Descending into links could go on forever.
-            files.insert(entry.path().string());
-        } else {
-            collectSubmissions(entry.path(), files);
-        }
-    }
-    if (!hasEntries) {
-        files.insert(path.string());
-    }
-}
-
-Result<std::set<std::string>> submissionFiles(const GradeArguments& arguments)
-{
-    std::set<std::string> files;
-    std::error_code missing;
-    for (const std::string& path : arguments.submissions) {
-        if (!std::filesystem::exists(path, missing)) {
-            return error("There is no file or folder %1", {path});
-        }
-        collectSubmissions(path, files);
-    }
-    // The grades of an earlier call may lie among the submissions.
-    std::erase_if(
-        files, [&](const std::string& file) { return std::filesystem::equivalent(file, arguments.csvFile, missing); });
-    if (files.empty()) {
-        return error("Name the files to grade, or their folder");
-    }
-    return files;
-}
-
-/// Students choose their file names and error messages. These may be in CP932, as in a zip file from Windows, or hold
-/// control characters that would forge rows.
-std::string gradeCellText(std::string text)
+/// Students choose their error messages. These may hold control characters that would forge rows, or invalid UTF-8.
+std::string gradeCellText(const std::string& text)
 {
     constexpr std::size_t kMaxCellLength = 400;
-    if (validUtf8Length(text) < text.size()) {
-        const std::vector<std::uint8_t> bytes(text.begin(), text.end());
-        const Result<std::string> decoded = datasets::decodeText(bytes, "auto", {});
-        text = decoded ? *decoded : text.substr(0, validUtf8Length(text));
-    }
-    return truncateForDisplay(text, kMaxCellLength);
+    return truncateForDisplay(text.substr(0, validUtf8Length(text)), kMaxCellLength);
 }
 
-GradedSubmission gradeSubmission(const LessonStep& exercise, const std::string& path, const DatasetPtr& data,
-                                 const TextTranslator& translate)
+GradedSubmission gradeSubmission(const LessonStep& exercise, const datasets::Submission& submission,
+                                 const DatasetPtr& data, const TextTranslator& translate)
 {
-    const Result<std::string> rule = readRuleFile(path);
+    const Result<std::string>& rule = submission.rule;
     const Grade grade = rule ? gradeRule(exercise, *rule, data) : Grade{.shortfalls = {rule.error().message}};
     std::string reason;
     for (const LocalizedText& shortfall : grade.shortfalls) {
         reason += reason.empty() ? "" : " ";
         reason += translate(shortfall);
     }
-    return {gradeCellText(path), grade, gradeCellText(reason)};
+    return {gradeCellText(submission.student), grade, gradeCellText(reason), gradeCellText(submission.ruleFile)};
 }
 
 std::string gradesCsv(const std::vector<GradedSubmission>& submissions)
 {
-    std::string text = std::string(kByteOrderMark) + "submission,passed,accuracy,messages,reason\n";
-    for (const auto& [path, grade, reason] : submissions) {
+    std::string text = csvHeader({"student", "passed", "accuracy", "messages", "reason", "file"});
+    for (const auto& [student, grade, reason, file] : submissions) {
         const std::string passed = grade.hasPassed() ? "yes" : "no";
         const std::string accuracy = grade.accuracy ? formatFixed(*grade.accuracy, 4) : "";
         const std::string messages = grade.messages ? std::to_string(*grade.messages) : "";
-        text += csvField(path) + ',' + passed + ',' + accuracy + ',' + messages + ',' + csvField(reason) + '\n';
+        text += csvField(student) + ',' + passed + ',' + accuracy + ',' + messages + ',';
+        text += csvField(reason) + ',' + csvField(file) + '\n';
     }
     return text;
 }
@@ -149,25 +102,38 @@ std::string gradesCsv(const std::vector<GradedSubmission>& submissions)
 std::string gradesText(const std::vector<GradedSubmission>& submissions)
 {
     constexpr int kCellWidth = 10;
+    constexpr int kMaxNameWidth = 36;  // A longer name is printed in full, and pushes its own row to the right.
     int nameWidth = kCellWidth;
     for (const GradedSubmission& submission : submissions) {
-        nameWidth = std::max(nameWidth, displayWidth(elided(submission.path)));
+        nameWidth = std::clamp(displayWidth(submission.student), nameWidth, kMaxNameWidth);
     }
     const auto row = [nameWidth](const std::string& name, const TableRow& numbers, const std::string& result) {
-        std::string cells = padded(elided(name), nameWidth);
+        std::string cells = padded(name, nameWidth);
         for (const std::string& number : numbers) {
             cells += padded(number, kCellWidth, /*alignRight=*/true);
         }
         return wrapWithPrefix(cells + "  ", result, kMaxTableWidth);
     };
-    std::string text = row("Submission", {"Accuracy", "Messages"}, "Result");
-    for (const auto& [path, grade, reason] : submissions) {
+    std::string text = row("Student", {"Accuracy", "Messages"}, "Result");
+    for (const auto& [student, grade, reason, file] : submissions) {
         const std::string accuracy = grade.accuracy ? formatLessonValue(lessons::kAccuracyMean, *grade.accuracy) : "–";
         const std::string messages = grade.messages ? formatCount(*grade.messages) : "–";
-        text += row(path, {accuracy, messages}, grade.hasPassed() ? "Passed" : "Not passed. " + reason);
+        text += row(student, {accuracy, messages}, grade.hasPassed() ? "Passed" : "Not passed. " + reason);
     }
     const auto passed = std::ranges::count_if(submissions, &Grade::hasPassed, &GradedSubmission::grade);
     return text + "\n" + std::to_string(passed) + " of " + std::to_string(submissions.size()) + " passed.\n";
+}
+
+std::string passedOverText(const std::vector<std::string>& files)
+{
+    if (files.empty()) {
+        return {};
+    }
+    std::string text = "Passed over, because they are no rules:\n";
+    for (const std::string& file : files) {
+        text += "  " + gradeCellText(file) + "\n";
+    }
+    return text + "\n";
 }
 
 Result<int> gradeSubmissions(const GradeArguments& arguments)
@@ -176,19 +142,21 @@ Result<int> gradeSubmissions(const GradeArguments& arguments)
         return error("--out: \"%1\" must end in .csv", {arguments.csvFile});
     }
     GOSSIP_TRY_ASSIGN(const LessonStep exercise, findExercise(arguments.exercise));
-    GOSSIP_TRY_ASSIGN(const std::set<std::string> files, submissionFiles(arguments));
+    GOSSIP_TRY_ASSIGN(const datasets::Homework homework,
+                      datasets::readHomework(arguments.submissions, arguments.csvFile));
     GOSSIP_TRY_ASSIGN(const TextTranslator translate, exportTranslator(arguments.language));
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, loadData(exercise.scenario(), arguments.quiet));
 
     StatusLine status(arguments.quiet);
     std::vector<GradedSubmission> graded;
-    for (const std::string& file : files) {
-        status.show("Grading " + std::to_string(graded.size() + 1) + " of " + std::to_string(files.size()));
-        graded.push_back(gradeSubmission(exercise, file, data, translate));
+    for (const datasets::Submission& submission : homework.submissions) {
+        status.show("Grading " + std::to_string(graded.size() + 1) + " of " +
+                    std::to_string(homework.submissions.size()));
+        graded.push_back(gradeSubmission(exercise, submission, data, translate));
     }
     status.clear();
 
-    const int exitCode = printOutput(gradesText(graded));
+    const int exitCode = printOutput(passedOverText(homework.passedOver) + gradesText(graded));
     if (arguments.csvFile.empty()) {
         return exitCode;
     }
@@ -225,7 +193,7 @@ void addGradeCommand(CLI::App& app, int& exitCode)
                      "LESSON/STEP, where LESSON is a folder or a name from list lessons")
         ->required();
     command->add_option("FILE", arguments->submissions,
-                        "Lua files, scenario files of which only the rule counts, or folders of them");
+                        "The class as one folder or zip file, or one folder, zip file or Lua file per student");
     command->add_option("-o,--out", arguments->csvFile, "Also write the grades to this CSV file")->type_name("FILE");
     command->add_option("--answer-key", arguments->answerKey, "Instead, write the answer key of a whole LESSON as PDF")
         ->type_name("FILE")

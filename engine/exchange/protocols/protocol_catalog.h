@@ -24,6 +24,7 @@ enum class ProtocolFamily {
 /// How the exchanges of a protocol drive the workers toward consensus, for predicting the rate of convergence.
 enum class MixingModel {
     unpredicted,      ///< No prediction is available.
+    pairs,            ///< Two workers move toward each other. No rate is predicted.
     neighbors,        ///< Every step applies the mixing matrix of the topology.
     neighborsInPart,  ///< The mixing matrix is one part of the update. Its gap applies, but no rate is predicted.
     pushes,  ///< With the exchange probability, a worker pushes to one uniformly chosen neighbor, using sum-weights.

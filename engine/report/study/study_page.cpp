@@ -192,7 +192,8 @@ std::vector<std::vector<LocalizedText>> studySiteTable(const Study& study)
         addColumn(GOSSIP_TEXT("Good samples"),
                   [&](std::size_t site) { return formatSampleCount(data.goodSamples(site)); });
         addColumn(GOSSIP_TEXT("False alarms"), [&](std::size_t site) {
-            return data.hasThreshold(site) ? roundedPercent(pointOf(StudyArm::gossip, site).falseAlarms) : "–";
+            const std::vector<std::uint32_t>& mistakes = study.arm(study.mainArm())->bySite[site].mistakes;
+            return data.hasThreshold(site) ? formatCount(mistakes[std::size_t(*data.goodClass)]) : "–";
         });
     }
     addColumn(data.goodClass ? GOSSIP_TEXT("Defects") : GOSSIP_TEXT("Samples"),

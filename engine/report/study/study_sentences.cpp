@@ -150,12 +150,14 @@ LocalizedText largeGapsText(const Study& study)
     };
     Sentences sentences;
     if (!gaps.empty() && gaps.front().together < gaps.front().alone) {
-        sentences.add(GOSSIP_TEXT("Site %1 gains most: of %4 defects, it misses %2 alone and %3 together."),
-                      countsOf(gaps.front()));
+        sentences.add(
+            GOSSIP_TEXT("In this test, site %1 gained most: of %4 defects, it missed %2 alone and %3 together."),
+            countsOf(gaps.front()));
     }
     if (!gaps.empty() && gaps.back().together > gaps.back().alone) {
-        sentences.add(GOSSIP_TEXT("Site %1 loses most: of %4 defects, it misses %2 alone and %3 together."),
-                      countsOf(gaps.back()));
+        sentences.add(
+            GOSSIP_TEXT("In this test, site %1 lost most: of %4 defects, it missed %2 alone and %3 together."),
+            countsOf(gaps.back()));
     }
     return sentences.text();
 }
@@ -241,9 +243,12 @@ LocalizedText expectationText(const Study& study)
         return {GOSSIP_TEXT("On new parts like these, expect it to reject %1 to %2 of the good ones."),
                 {formatPercent(alarms.low), formatPercent(alarms.high)}};
     }
-    return {GOSSIP_TEXT("On new parts like these, expect it to miss %1 to %2 of the defects, and to reject %3 to %4 of "
-                        "the good ones."),
-            {roundedPercent(low), roundedPercent(high), formatPercent(alarms.low), formatPercent(alarms.high)}};
+    const char* text = study.hasSites()
+                           ? GOSSIP_TEXT("On new parts like these, expect it to miss %1 to %2 of all defects, and at "
+                                         "any one site to reject %3 to %4 of the good parts.")
+                           : GOSSIP_TEXT("On new parts like these, expect it to miss %1 to %2 of the defects, and to "
+                                         "reject %3 to %4 of the good ones.");
+    return {text, {roundedPercent(low), roundedPercent(high), formatPercent(alarms.low), formatPercent(alarms.high)}};
 }
 
 /// Says how a study compares with the one that it repeats.
@@ -335,8 +340,7 @@ LocalizedText limitAdvice(const Study& study)
         return *advice;
     }
     if (study.hasHeatMaps()) {
-        return fixedSentence(GOSSIP_TEXT(
-            "Add more defects like those that it missed. That helps little with absent or misplaced components."));
+        return fixedSentence(GOSSIP_TEXT("Add more defects like those that it missed."));
     }
     if (study.isLinear() && study.data.isTable) {
         return fixedSentence(
@@ -440,7 +444,7 @@ LocalizedText testEvidence(const Study& study)
     if (data.isOnSeveralNodes()) {
         sentences.add(GOSSIP_TEXT("Each site has its own answers in its file scores.csv."));
     } else {
-        sentences.add(GOSSIP_TEXT("The file scores.csv has every answer, so that all numbers can be checked."));
+        sentences.add(GOSSIP_TEXT("In the study’s folder, scores.csv has every score and study.json the thresholds."));
     }
     return sentences.text();
 }
@@ -621,6 +625,9 @@ LocalizedText modelEvidence(const Study& study)
     if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
         sentences.add(LocalizedText{backbone->licenseNote, {}});
     }
+    if (study.hasSites() && study.data.goodClass) {
+        sentences.add(GOSSIP_TEXT("Each site sets the model’s scores and threshold by its own good parts."));
+    }
     if (study.exportedFold() == kAllData) {
         sentences.add(GOSSIP_TEXT("The exported model is trained again on all samples."));
     } else {
@@ -637,6 +644,9 @@ LocalizedText scopeEvidence(const Study& study)
     if (study.data.goodClass && study.data.classes.size() > 2) {
         sentences.add(
             GOSSIP_TEXT("Only OK against NG is tested. The kind of defect that the model names may be wrong."));
+    }
+    if (study.hasHeatMaps()) {
+        sentences.add(GOSSIP_TEXT("This type of model is weak at absent or misplaced components of an assembly."));
     }
     if (!study.scenario.dataset.import->crop.isWhole()) {
         sentences.add(GOSSIP_TEXT("The images are cropped, and the model sees no defect outside that area."));

@@ -16,6 +16,7 @@ std::optional<SpectralGap> spectralGap(const Topology& topology, const ProtocolS
     case MixingModel::pushes:
         return pushSpectralGap(topology);
     case MixingModel::pushesInTurn:
+    case MixingModel::pairs:
     case MixingModel::unpredicted:
         break;
     }
@@ -42,6 +43,7 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
         return std::pow(1.0 - gap.gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
     case MixingModel::neighborsInPart:
     case MixingModel::pushesInTurn:
+    case MixingModel::pairs:
     case MixingModel::unpredicted:
         break;
     }

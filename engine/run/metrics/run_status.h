@@ -50,6 +50,12 @@ struct Mix {
     double share = 0.0;  ///< Of all senders together.
     double before = 0.0;
     double after = 0.0;
+    /// If two workers have moved toward each other: how the sender has changed in the other half of the exchange.
+    struct Partner {
+        double before = 0.0;
+        double after = 0.0;
+    };
+    std::optional<Partner> partner = {};
 
     [[nodiscard]] double received() const { return before + (after - before) / share; }  ///< Their weighted mean.
 };

@@ -26,7 +26,7 @@ class TestCliGrade : public QObject {
         return contentOf(GOSSIP_SOURCE_DIR "/resources/lessons/08-rule/" + name + ".lua");
     }
 
-    /// Grades the folder that is named after \p exercise, and returns the rows of the CSV file by submission.
+    /// Grades the folder that is named after \p exercise, and returns the rows of the CSV file by student.
     QMap<QString, QString> grade(const QString& exercise)
     {
         const QString folder = m_folder.filePath(exercise);
@@ -34,7 +34,7 @@ class TestCliGrade : public QObject {
         std::ignore = cli({"grade", "08-rule/" + exercise, folder, "-o", csv, "--language", "en"});
         QMap<QString, QString> rows;
         for (const QString& row : QString::fromUtf8(contentOf(csv)).split('\n', Qt::SkipEmptyParts).mid(1)) {
-            rows[row.section(',', 0, 0).mid(folder.size() + 1)] = row.section(',', 1).simplified();
+            rows[row.section(',', 0, 0)] = row.section(',', 1, -2).simplified();
         }
         return rows;
     }
@@ -58,16 +58,28 @@ private Q_SLOTS:
         QVERIFY(QDir().mkpath(m_folder.filePath("budget/nothing")));
 
         const QMap<QString, QString> rows = grade("budget");
-        QCOMPARE(rows.size(), 11);
+        QCOMPARE(rows.size(), 10);
         for (const QString& name : rows.keys()) {
-            const bool isGood = name == "good/rule.lua";
+            const bool isGood = name == "good";
             QVERIFY2(rows[name].startsWith(isGood ? "yes," : "no,") && rows[name].endsWith(',') == isGood,
                      qPrintable(name));
         }
-        QVERIFY(rows["greedy.lua"].contains("It sends 600 messages, but the budget is 120."));
-        QVERIFY(rows["lazy.lua"].contains("80 % is needed") && rows["easier.json"].contains("80 % is needed"));
-        QVERIFY(rows["lucky.lua"].contains("not the second one"));
-        QVERIFY(rows["typo.lua"].contains("Line 2"));
+        QVERIFY(rows["greedy"].contains("It sends 600 messages, but the budget is 120."));
+        QVERIFY(rows["lazy"].contains("80 % is needed") && rows["easier"].contains("80 % is needed"));
+        QVERIFY(rows["lucky"].contains("not the second one"));
+        QVERIFY(rows["typo"].contains("Line 2"));
+    }
+
+    void anExplanationIsPassedOver()
+    {
+        for (const QString student : {"Student Alpha_101", "Student Bravo_102", "Student Charlie_103"}) {
+            handIn("moodle/" + student + "_assignsubmission_file/rule.lua", bundledRule("budget"));
+            handIn("moodle/" + student + "_assignsubmission_file/explanation.pdf", "%PDF-1.4\n");
+        }
+        const QString out = cli({"grade", "08-rule/budget", m_folder.filePath("moodle")}).out;
+        QVERIFY2(out.contains("3 of 3 passed."), qPrintable(out));
+        QVERIFY(out.contains("\nStudent Charlie  "));
+        QCOMPARE(out.count("explanation.pdf"), 3);
     }
 
     void aScheduleMustReachEveryPair()
@@ -75,8 +87,8 @@ private Q_SLOTS:
         handIn("turns/good.lua", bundledRule("turns"));
         handIn("turns/skips.lua", bundledRule("turns").replace("workers - 1", "workers - 2"));
         const QMap<QString, QString> rows = grade("turns");
-        QVERIFY(rows["good.lua"].startsWith("yes,"));
-        QVERIFY(rows["skips.lua"].contains("exactly 20 messages: 0 of 30"));
+        QVERIFY(rows["good"].startsWith("yes,"));
+        QVERIFY(rows["skips"].contains("exactly 20 messages: 0 of 30"));
         QCOMPARE(grade("turns"), rows);  // The grades of the first call are not a submission.
     }
 
@@ -86,8 +98,8 @@ private Q_SLOTS:
         handIn("attack/good.lua", bundledRule("attack"));
         handIn("attack/knows.lua", bundledRule("attack").replace("norm(x_j - x) < 0.5 * norm(x)", knows));
         const QMap<QString, QString> rows = grade("attack");
-        QVERIFY(rows["good.lua"].startsWith("yes,"));
-        QVERIFY2(rows["knows.lua"].contains("not the second one"), qPrintable(rows["knows.lua"]));
+        QVERIFY(rows["good"].startsWith("yes,"));
+        QVERIFY2(rows["knows"].contains("not the second one"), qPrintable(rows["knows"]));
     }
 
     void mistakesOfTheLecturerAreNamed()

@@ -293,7 +293,7 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
          {python({"table/model.onnx.py", "odd.csv"}), cli({"predict", "table/model.onnx", "odd.csv", "--csv"})}) {
         QCOMPARE(odd.code, 1);
         QCOMPARE(answersOf(odd).keys(), (QStringList{"odd.csv9"}));
-        QVERIFY2(odd.out.contains("far outside the training range"), qPrintable(odd.out));
+        QVERIFY2(odd.out.contains("far from the usual values"), qPrintable(odd.out));
     }
 
     write("narrow.csv", "tool;型　式\nt1;H\n");

@@ -47,7 +47,7 @@ const AnswerOptions kOptions = {[](const Scenario& scenario) { return datasets::
 std::vector<LessonMetrics> TestLessonAnswers::runChanged(std::size_t lesson, const std::string& step,
                                                          const Settings& settings) const
 {
-    Lesson changed = m_lessons.at(lesson - 1);
+    Lesson changed = m_lessons.at(lesson);
     LessonStep only = *std::ranges::find(changed.steps, step, &LessonStep::id);
     only.document = *only.document.with(settings);
     only.solution.clear();
@@ -160,6 +160,7 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     const auto row = [](const char* less, double apart, const char* more) {
         QTest::addRow("%s < %s", less, more) << apart;
     };
+    row("00-by-hand/alone", 0.3, "00-by-hand/together");
     row("03-push-sum/weights", 0.1, "03-push-sum/middle");
     row("04-gossip/skewed", 0.2, "04-gossip/iid");
     row("04-gossip/skewed", 0.2, "04-gossip/often");
@@ -183,7 +184,7 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
 
 void TestLessonAnswers::solutionsPassWhereTheStartingRulesFail()
 {
-    for (const LessonStep& step : m_lessons.at(7).steps) {
+    for (const LessonStep& step : m_lessons.at(8).steps) {
         if (step.solution.empty()) {
             continue;
         }

@@ -110,11 +110,11 @@ private Q_SLOTS:
         const Study gaining = studyWith(12, 4);
         QCOMPARE(gaining.mainArm(), StudyArm::gossip);
         QVERIFY(studyPage(gaining).explanation.str().ends_with(
-            "Site H gains most: of 20 defects, it misses 12 alone and 4 together."));
+            "site H gained most: of 20 defects, it missed 12 alone and 4 together."));
         const Study losing = studyWith(4, 12);
         QCOMPARE(losing.mainArm(), StudyArm::local);
         QVERIFY(studyPage(losing).explanation.str().ends_with(
-            "Site H loses most: of 20 defects, it misses 4 alone and 12 together."));
+            "site H lost most: of 20 defects, it missed 4 alone and 12 together."));
     }
 
     void moreDetailIsOfferedOnlyWhereItMayHelp()
@@ -141,7 +141,8 @@ private Q_SLOTS:
         study.prices = {};
         study.scenario.model.backbone = "any";
         QCOMPARE(studyPage(study).kinds.text.str(), std::string("“dent” 20 of 100 · “crack” 20 of 100"));
-        QVERIFY(studyPage(study).nextStep.str().find("absent or misplaced") != std::string::npos);
+        QVERIFY(studyPage(study).nextStep.str().ends_with("Add more defects like those that it missed."));
+        QVERIFY(studyPage(study).evidence.back().text.str().find("absent or misplaced") != std::string::npos);
         study.arms[std::size_t(StudyArm::gossip)]->bySite[1].mistakes[2] = 60;
         QCOMPARE(studyPage(study).kinds.text.str(), std::string("“crack” 60 of 100 · “dent” 20 of 100"));
         QVERIFY(studyPage(study).nextStep.str().find("“crack” at all, since it misses 60 of 100, against 20") !=

@@ -163,6 +163,7 @@ private Q_SLOTS:
     void anotherExperimentEndsTheLesson();
     void everyStepFitsTheStrip();
     void singleStepsShowTheirArithmetic();
+    void theAveragingExampleHasSingleSteps();
     void aStepCanRaceAnEarlierOne();
     void aLecturerJumpsToAnyStep();
     void anExerciseKeepsTheStudentsRule();
@@ -212,7 +213,6 @@ void TestLessons::aStudentGoesThroughALesson()
 {
     LessonRig rig;
     rig.begin("graphs");
-    QVERIFY(!rig.isEnabled("Start"));
     QVERIFY(!user::findIn<QSlider>(*rig.page, "Latency"));
     rig.click("Less");
     QVERIFY(rig.runToEnd());
@@ -225,7 +225,6 @@ void TestLessons::aStudentGoesThroughALesson()
     rig.click("Next");
     QTest::keyClick(rig.page->focusWidget(), Qt::Key_Space);
     QVERIFY(rig.session.isActive());
-    QVERIFY(!rig.isEnabled("Start"));
     rig.click("More");
     QVERIFY(rig.runToEnd());
     QVERIFY(rig.shows("The correct answer is \"Less\"."));
@@ -373,7 +372,6 @@ void TestLessons::anAccuracyIsGuessedWithASlider()
 {
     LessonRig rig;
     rig.begin("training");
-    QVERIFY(!rig.isEnabled("Start"));
     QTest::keyClick(&user::control<QSlider>(*rig.page, "Your prediction"), Qt::Key_PageUp);
     QVERIFY(rig.shows("Your prediction: " + percentText(0.1, 0)));
     QVERIFY(rig.isEnabled("Start"));
@@ -471,9 +469,21 @@ void TestLessons::singleStepsShowTheirArithmetic()
     LessonRig rig;
     rig.begin("03-push-sum");
     rig.session.goToStep(1);
-    rig.session.setGuess(0);
     rig.click("One exchange");
-    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("0.667 × ") && rig.shows(" + 0.333 × "), user::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("and gives it half of its weight"), user::kPatienceMs);
+    QVERIFY(std::abs(rig.lab.shownMix()->after - rig.lab.shownMix()->before) > 10.0);  // Seven of eight hold 0.
+
+    rig.begin("01-averaging");
+    QTRY_VERIFY_WITH_TIMEOUT(!rig.lab.control().isActive(), user::kPatienceMs);
+    for (int exchange = 0; exchange < 10; ++exchange) {
+        rig.click("One exchange");
+        QTRY_VERIFY_WITH_TIMEOUT(rig.lab.shownMix() != nullptr, user::kPatienceMs);
+        const Mix mix = *rig.lab.shownMix();
+        QVERIFY(mix.partner);
+        QVERIFY(std::abs(mix.after - (mix.before + mix.partner->before) / 2.0) < 1e-3);
+        QVERIFY(std::abs(mix.partner->after - mix.after) < 1e-3);
+    }
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("The sum stays."), user::kPatienceMs);
 
     rig.begin("02-topologies");  // Worker 1 holds 69, between 50 and 85.
     rig.session.setGuess(0);
@@ -481,12 +491,25 @@ void TestLessons::singleStepsShowTheirArithmetic()
     do {
         rig.click("One exchange");
         QTRY_VERIFY_WITH_TIMEOUT(rig.lab.shownMix() != nullptr, user::kPatienceMs);
+        QVERIFY(rig.lab.shownMix()->worker != 0);  // It holds 50, the mean of its neighbors.
     } while (rig.lab.shownMix()->worker != 1);
     QTRY_VERIFY_WITH_TIMEOUT(rig.shows("0.333 × 69.0 + 0.667 × 67.5 = 68.0"), user::kPatienceMs);
     rig.lab.control().setPace(0.0);
     rig.click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
     QVERIFY(std::abs(rig.chart("Consensus distance left [%]").lines.back().points.back().y - 59.4) < 0.1);
+}
+
+void TestLessons::theAveragingExampleHasSingleSteps()
+{
+    LessonRig rig;
+    rig.lab.load(*bundledScenario("lab-averaging"));
+    QTRY_VERIFY_WITH_TIMEOUT(user::findIn<QPushButton>(*rig.page, "One exchange"), user::kPatienceMs);
+    for (int exchange = 0; exchange < 3; ++exchange) {
+        rig.click("One exchange");
+        QTRY_VERIFY_WITH_TIMEOUT(rig.lab.shownMix() != nullptr, user::kPatienceMs);
+    }
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows(" pushes to "), user::kPatienceMs);
 }
 
 void TestLessons::aStepCanRaceAnEarlierOne()
@@ -514,8 +537,8 @@ void TestLessons::aLecturerJumpsToAnyStep()
     QVERIFY(QTest::qWaitForWindowActive(rig.page.get()));
     QTest::keyClick(rig.page.get(), Qt::Key_2, Qt::AltModifier);
     QTRY_VERIFY_WITH_TIMEOUT(rig.shows("Step 2 of 6"), user::kPatienceMs);
-    rig.click("Less");
-    QVERIFY(rig.runToEnd());
+    QVERIFY(rig.runToEnd());  // A lecturer makes no prediction.
+    QVERIFY(rig.shows("The correct answer is \"Less\"."));
     QVERIFY(rig.shows("Compare with 20 % on the ring"));  // The skipped step is quoted with its median.
 }
 
@@ -649,4 +672,5 @@ QTEST_MAIN(TestLessons)
 }  // namespace test_lessons
 
 #include "test_lessons.moc"
+#include "ui/lab/session/examples.h"
 #include "ui/report/report_language.h"

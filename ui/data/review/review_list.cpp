@@ -69,6 +69,10 @@ QString ReviewListModel::captionOf(std::size_t sample) const
     QString caption = label;
     if (label.isEmpty()) {
         caption = QString::fromStdString(m_review->titleOf(predicted.answer)) + u'?';
+    } else if (!m_images && !predicted.source.empty() && !predicted.answer.empty() &&
+               predicted.answer != predicted.label) {
+        caption =
+            tr("%1, but the model says %2").arg(label, QString::fromStdString(m_review->titleOf(predicted.answer)));
     }
     if (!predicted.site.empty()) {
         caption += QStringLiteral(" · ") + QString::fromStdString(predicted.site);

@@ -120,8 +120,13 @@ void ModelScreen::refresh()
     m_headline->setText(model ? modelName(*model) : QString());
     m_explanation->setFont(uiFont(15));
     const bool hasThreshold = model && m_session.study()->data.goodClass;
-    m_explanation->setText(tr(
-        "The threshold applies to the export and to samples that you add or start to watch, but not to the result."));
+    QStringList sentences;
+    if (hasThreshold && m_session.study()->hasSites() && !m_session.study()->data.isTable) {
+        sentences << tr("Export once for each site, because the file is set to that site’s good parts.");
+    }
+    sentences << tr(
+        "The threshold applies to the export and to samples that you add or start to watch, but not to the result.");
+    m_explanation->setText(sentences.join(u' '));
     m_explanation->setVisible(hasThreshold);
     m_prices->setVisible(hasThreshold && m_session.study()->data.scoredDefects() > 0.0);
     m_failure->setText(m_session.failure());

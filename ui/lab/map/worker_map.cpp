@@ -218,6 +218,9 @@ void WorkerMap::paintEvent(QPaintEvent*)
     }
     painter.drawPixmap(0, 0, m_replicaLayer);
     paintHighlights(painter, mix != nullptr ? mix->worker : m_marked);
+    if (mix != nullptr && mix->partner) {
+        paintHighlights(painter, mix->senders.front());
+    }
 }
 
 /// Draws a ring around \p marked, the replica with the keyboard focus, and the replicas on this PC.

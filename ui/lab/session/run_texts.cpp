@@ -335,9 +335,24 @@ QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
         sum = weightedSum.arg(ownShare, fixedText(mix.before, 1), receivedShare, fixedText(mix.received(), 1));
         sum += QStringLiteral(" = ") + fixedText(mix.after, 1);
     }
-    const QString sentence =
-        mix.senders.size() == 1 ? tr("%1 receives from %2: %3") : tr("%1 mixes in the mean of %2: %3");
-    return sentence.arg(replicaTitle(scenario, mix.worker), names(scenario, mix.senders), sum);
+    const QString receiver = replicaTitle(scenario, mix.worker);
+    if (mix.senders.size() > 1) {
+        return tr("%1 mixes in the mean of %2: %3").arg(receiver, names(scenario, mix.senders), sum);
+    }
+    const QString sender = replicaTitle(scenario, mix.senders.front());
+    if (mix.partner && scenario.workload == Workload::training) {
+        return tr("%1 and %2 swap their models, and each takes %3.").arg(receiver, sender, sum);
+    }
+    if (mix.partner) {
+        return tr("%1 and %2 swap their values. %1 takes %3, and %2 goes from %4 to %5. The sum stays.")
+            .arg(receiver, sender, sum, fixedText(mix.partner->before, 1), fixedText(mix.partner->after, 1));
+    }
+    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
+    if (mixing == MixingModel::pushes || mixing == MixingModel::pushesInTurn) {
+        return tr("%2 pushes to %1, and gives it half of its weight. Only %1 averages, by their weights: %3")
+            .arg(receiver, sender, sum);
+    }
+    return tr("%1 receives from %2: %3").arg(receiver, sender, sum);
 }
 
 QString RunTexts::standing(const LabRun& run)

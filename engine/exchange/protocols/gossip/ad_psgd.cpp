@@ -51,7 +51,8 @@ ProtocolEntry adPsgdEntry()
              "Asynchronous decentralized SGD: at every step, each worker averages with one random peer while it "
              "computes. It tolerates stragglers and keeps the models close, but sends two models per step."),
          .source = "Lian, Zhang, Zhang, Liu 2018, arXiv 1710.06952",
-         .reliable = true},
+         .reliable = true,
+         .mixing = MixingModel::pairs},
         traffic);
 }
 

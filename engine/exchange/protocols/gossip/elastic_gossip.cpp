@@ -86,7 +86,8 @@ ProtocolEntry elasticGossipEntry()
                              "average. The models stay closer than with push gossip at the same rate, but traffic "
                              "doubles and the initiator waits for the reply."),
          .source = "Pramod 2018, arXiv 1812.02407",
-         .reliable = true},
+         .reliable = true,
+         .mixing = MixingModel::pairs},
         traffic);
 }
 

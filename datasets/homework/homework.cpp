@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/homework/homework.h"
+
+#include "datasets/homework/handed_in_files.h"
+#include "datasets/io/file_names.h"
+#include "engine/core/json/json_document.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/scenario/rule_file.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace gossip::datasets {
+
+namespace {
+
+/// This many rule files and zip files of a student are opened, so that no one can keep the lecturer waiting.
+constexpr std::size_t kMaxOpenedFiles = 20;
+
+struct Student {
+    std::string name;
+    std::string number = {};  ///< Moodle's, which tells namesakes apart.
+
+    bool operator<(const Student& other) const { return std::tie(name, number) < std::tie(other.name, other.number); }
+};
+
+std::string_view topEntryOf(const HandedInFile& file)
+{
+    return std::string_view(file.path).substr(0, file.path.find('/'));
+}
+
+bool isInFolder(const HandedInFile& file)
+{
+    return file.isFolder || file.path.find('/') != std::string::npos;
+}
+
+bool mayHoldRule(const HandedInFile& file)
+{
+    const std::string extension = lowercaseExtension(file.path);
+    return file.read && (extension == "lua" || extension == "json");
+}
+
+/// Reads the beginning of a name such as "Ada Byron_17_assignsubmission_file_rule.lua".
+std::optional<Student> studentInMoodleName(std::string_view entry)
+{
+    const std::size_t end = entry.find("_assignsubmission_");
+    const std::size_t beforeNumber = entry.substr(0, end).rfind('_');
+    if (end == std::string_view::npos || beforeNumber == std::string_view::npos) {
+        return std::nullopt;
+    }
+    return Student{std::string(entry.substr(0, beforeNumber)),
+                   std::string(entry.substr(beforeNumber + 1, end - beforeNumber - 1))};
+}
+
+/// Returns nullopt for a loose file that cannot be homework, such as the task sheet.
+std::optional<Student> studentOf(const HandedInFile& file)
+{
+    const std::string_view entry = topEntryOf(file);
+    if (std::optional<Student> named = studentInMoodleName(entry)) {
+        return named;
+    }
+    if (isInFolder(file)) {
+        return Student{std::string(entry)};
+    }
+    if (mayHoldRule(file) || isZipName(file.path)) {
+        return Student{std::string(stemOf(entry))};
+    }
+    return std::nullopt;
+}
+
+/// Zipping or unpacking often wraps a class in one more folder. A single folder is taken for that, and not for the only
+/// student, if it is named like its \p container, or if it holds what Moodle names or several folders with rules.
+HandedInFiles withoutWrappingFolder(const HandedInFiles& files, std::string_view container)
+{
+    HandedInFiles inner;
+    std::set<std::string_view> folders;
+    for (const HandedInFile& file : files) {
+        if (studentOf(file)) {
+            folders.insert(topEntryOf(file));
+        }
+        if (const std::size_t slash = file.path.find('/'); slash != std::string::npos) {
+            inner.push_back({file.path.substr(slash + 1), file.isFolder, file.read});
+        }
+    }
+    if (folders.size() != 1 || inner.empty() || studentInMoodleName(*folders.begin())) {
+        return files;
+    }
+    std::set<std::string_view> students;
+    bool hasMoodleName = false;
+    for (const HandedInFile& file : inner) {
+        hasMoodleName = hasMoodleName || studentInMoodleName(topEntryOf(file));
+        if (isZipName(file.path) || (isInFolder(file) && mayHoldRule(file))) {
+            students.insert(topEntryOf(file));
+        }
+    }
+    if (*folders.begin() != container && !hasMoodleName && students.size() < 2) {
+        return files;
+    }
+    std::ranges::copy_if(files, std::back_inserter(inner), [](const HandedInFile& file) { return !studentOf(file); });
+    return inner;
+}
+
+Result<HandedInFiles> listClass(const std::vector<std::string>& paths, const std::string& ignored)
+{
+    std::error_code unreadable;
+    for (const std::string& path : paths) {
+        if (!std::filesystem::exists(path, unreadable)) {
+            return error(GOSSIP_TEXT("There is no file or folder %1"), {path});
+        }
+    }
+    if (paths.size() != 1 || !(std::filesystem::is_directory(paths.front(), unreadable) || isZipName(paths.front()))) {
+        return listHandedInFiles(paths, ignored);
+    }
+    GOSSIP_TRY_ASSIGN(const HandedInFiles files, listHandedInFiles(paths.front(), ignored));
+    std::vector<std::string> container{std::filesystem::weakly_canonical(paths.front(), unreadable).stem().string()};
+    normalizeNames(container, {});
+    return withoutWrappingFolder(files, container.front());
+}
+
+Result<std::string> ruleIn(const HandedInFile& file)
+{
+    const std::string name(fileNameOf(file.path));
+    const Result<std::vector<std::uint8_t>> content = file.read(kMaxDocumentBytes);
+    if (!content) {
+        return error(GOSSIP_TEXT("%1: %2"), {name, content.error().message});
+    }
+    return ruleInFile(std::string(content->begin(), content->end()), name);
+}
+
+/// Looks through the files of one student.
+class RuleSearch {
+public:
+    /// \param passedOver  Receives the files that are no rules.
+    explicit RuleSearch(std::vector<std::string>& passedOver) : m_passedOver(passedOver) {}
+
+    void add(const HandedInFile& file)
+    {
+        if (!file.read || !isZipName(file.path) || ++m_openedZips > kMaxOpenedFiles) {
+            addPlainFile(file);
+            return;
+        }
+        const Result<HandedInFiles> content = listHandedInFiles(file);
+        if (!content) {
+            passOver(file, content.error());
+            return;
+        }
+        for (const HandedInFile& each : *content) {
+            addPlainFile(each);
+        }
+    }
+
+    [[nodiscard]] Submission result(const std::string& student) const
+    {
+        if (std::max(m_openedRules, m_openedZips) > kMaxOpenedFiles) {
+            return {student,
+                    error(GOSSIP_TEXT("There are more than %1 files that may hold a rule, so none was graded."),
+                          {std::to_string(kMaxOpenedFiles)})};
+        }
+        if (m_files.size() > 1) {
+            return {student,
+                    error(GOSSIP_TEXT("There are several rules, so none was graded: %1"), {formatNameList(m_files)})};
+        }
+        if (m_files.empty()) {
+            return {student, m_problem.value_or(error(GOSSIP_TEXT("There is no rule, which is a .lua file.")))};
+        }
+        return {student, *m_rules.begin(), m_firstPath};
+    }
+
+private:
+    void addPlainFile(const HandedInFile& file)
+    {
+        if (!mayHoldRule(file)) {
+            passOver(file, std::nullopt);
+            return;
+        }
+        const std::string name(fileNameOf(file.path));
+        if (++m_openedRules > kMaxOpenedFiles) {
+            return;
+        }
+        const Result<std::string> rule = ruleIn(file);
+        if (!rule) {
+            passOver(file, rule.error());
+        } else if (m_rules.insert(*rule).second) {  // A copy of a rule is not a second one.
+            m_files.push_back(name);
+            m_firstPath = m_firstPath.empty() ? file.path : m_firstPath;
+        }
+    }
+
+    void passOver(const HandedInFile& file, const std::optional<Error>& problem)
+    {
+        if (!file.isFolder) {
+            m_passedOver.push_back(file.path);
+        }
+        if (!m_problem) {
+            m_problem = problem;
+        }
+    }
+
+    std::vector<std::string>& m_passedOver;
+    std::size_t m_openedZips = 0;
+    std::size_t m_openedRules = 0;
+    std::set<std::string> m_rules;
+    std::vector<std::string> m_files;  ///< The names of the files with different rules.
+    std::string m_firstPath;
+    std::optional<Error> m_problem;  ///< Why the first file that should have held a rule does not.
+};
+
+}  // namespace
+
+Result<Homework> readHomework(const std::vector<std::string>& paths, const std::string& ignored)
+{
+    GOSSIP_TRY_ASSIGN(const HandedInFiles files, listClass(paths, ignored));
+    Homework homework;
+    std::map<Student, HandedInFiles> filesByStudent;
+    std::map<std::string, std::set<std::string>> numbersByName;
+    for (const HandedInFile& file : files) {
+        if (const std::optional<Student> student = studentOf(file)) {
+            filesByStudent[*student].push_back(file);
+            numbersByName[student->name].insert(student->number);
+        } else {
+            homework.passedOver.push_back(file.path);
+        }
+    }
+    if (filesByStudent.empty()) {
+        return error(GOSSIP_TEXT("No homework was found. Each student needs a folder, a zip file or a .lua file."));
+    }
+    for (const auto& [student, own] : filesByStudent) {
+        RuleSearch search(homework.passedOver);
+        for (const HandedInFile& file : own) {
+            search.add(file);
+        }
+        const bool needsNumber = numbersByName[student.name].size() > 1 && !student.number.empty();
+        homework.submissions.push_back(
+            search.result(needsNumber ? student.name + " (" + student.number + ")" : student.name));
+    }
+    return homework;
+}
+
+}  // namespace gossip::datasets
