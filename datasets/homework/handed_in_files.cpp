@@ -7,6 +7,7 @@
 #include "engine/core/platform/junk_files.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -28,6 +29,22 @@ Error tooLargeError(std::uint64_t maxBytes)
     return error(GOSSIP_TEXT("it is larger than %1 bytes"), {formatCount(maxBytes)});
 }
 
+/// Writes each byte that is not printable ASCII as in a web address.
+std::string withEscapedBytes(const std::string& name)
+{
+    constexpr std::string_view kDigits = "0123456789ABCDEF";
+    std::string escaped;
+    for (const char character : name) {
+        const auto byte = std::uint8_t(character);
+        if (byte >= ' ' && byte <= '~') {
+            escaped += character;
+        } else {
+            escaped += {'%', kDigits[byte / 16], kDigits[byte % 16]};
+        }
+    }
+    return escaped;
+}
+
 /// Decodes and sorts the paths, and drops junk and what leads out of the source.
 HandedInFiles withTidyPaths(HandedInFiles files, bool allowBackslashes)
 {
@@ -36,9 +53,19 @@ HandedInFiles withTidyPaths(HandedInFiles files, bool allowBackslashes)
     normalizeNames(paths, {});
     HandedInFiles tidy;
     for (std::size_t i = 0; i < files.size(); ++i) {
+        // Question marks in place of the letters of an unknown code page would give two students the same name.
+        const bool isUndecoded = std::ranges::count(paths[i], '?') > std::ranges::count(files[i].path, '?');
+        if (isUndecoded && validUtf8Length(files[i].path) < files[i].path.size()) {
+            paths[i] = withEscapedBytes(files[i].path);
+        }
         if (std::optional<std::string> path = sanitizeEntryPath(paths[i], allowBackslashes)) {
             files[i].path = std::move(*path);
             tidy.push_back(std::move(files[i]));
+        } else if (const std::size_t slash = paths[i].find('/'); slash != std::string::npos) {
+            // A student whose folder holds nothing but junk still gets a row.
+            if (std::optional<std::string> folder = sanitizeEntryPath(paths[i].substr(0, slash), allowBackslashes)) {
+                tidy.push_back({.path = std::move(*folder), .isFolder = true});
+            }
         }
     }
     std::ranges::stable_sort(tidy, {}, &HandedInFile::path);
@@ -58,6 +85,14 @@ HandedInFile fileOnDisk(const fs::path& location, const fs::path& shown, const f
         };
     }
     return file;
+}
+
+/// Returns the absolute path without a final slash.
+fs::path placeOf(const fs::path& path)
+{
+    std::error_code unreadable;
+    const fs::path absolute = fs::absolute(path, unreadable).lexically_normal();
+    return absolute.has_filename() ? absolute : absolute.parent_path();
 }
 
 bool isIgnoredFile(const fs::path& path, const std::string& ignored)
@@ -141,9 +176,14 @@ Result<HandedInFiles> listHandedInFiles(const std::vector<std::string>& paths, c
         if (isIgnoredFile(path, ignored)) {
             continue;
         }
+        fs::path name = placeOf(path).filename();
+        const auto isNamesake = [&](const std::string& other) {
+            return placeOf(other).filename() == name && placeOf(other) != placeOf(path);
+        };
+        if (std::ranges::any_of(paths, isNamesake)) {
+            name = placeOf(path).parent_path().filename().string() + ' ' + name.string();
+        }
         std::error_code unreadable;
-        const fs::path absolute = fs::absolute(path, unreadable).lexically_normal();
-        const fs::path name = absolute.has_filename() ? absolute.filename() : absolute.parent_path().filename();
         files.push_back(fileOnDisk(path, name, fs::status(path, unreadable)));
         if (files.back().isFolder) {
             GOSSIP_TRY(appendFolder(path, name, ignored, files));

@@ -26,7 +26,7 @@ bool isZipName(const std::string& path);
 /// Lists everything below a folder, or in a zip file.
 /// \param ignored  A file on the disk that is left out. May be empty.
 Result<HandedInFiles> listHandedInFiles(const std::string& folderOrZip, const std::string& ignored);
-/// Lists \p paths as if they lay in one folder.
+/// Lists \p paths as if they lay in one folder. Namesakes are preceded by the names of their folders.
 Result<HandedInFiles> listHandedInFiles(const std::vector<std::string>& paths, const std::string& ignored);
 /// Lists the content of one student's zip file, with paths that begin with that of \p zip.
 Result<HandedInFiles> listHandedInFiles(const HandedInFile& zip);

@@ -43,64 +43,105 @@ bool mayHoldRule(const HandedInFile& file)
     return file.read && (extension == "lua" || extension == "json");
 }
 
-/// Reads the beginning of a name such as "Ada Byron_17_assignsubmission_file_rule.lua".
+/// Reads a name such as "Ada Byron_17_assignsubmission_file_rule.lua".
 std::optional<Student> studentInMoodleName(std::string_view entry)
 {
-    const std::size_t end = entry.find("_assignsubmission_");
+    constexpr std::string_view kMark = "_assignsubmission_";
+    const std::size_t end = entry.find(kMark);
     const std::size_t beforeNumber = entry.substr(0, end).rfind('_');
     if (end == std::string_view::npos || beforeNumber == std::string_view::npos) {
         return std::nullopt;
+    }
+    if (entry.rfind(kMark) != end) {  // Someone has put the mark into a name, perhaps to pose as another student.
+        return Student{std::string(entry)};
     }
     return Student{std::string(entry.substr(0, beforeNumber)),
                    std::string(entry.substr(beforeNumber + 1, end - beforeNumber - 1))};
 }
 
-/// Returns nullopt for a loose file that cannot be homework, such as the task sheet.
-std::optional<Student> studentOf(const HandedInFile& file)
+/// The outermost of Moodle's names counts, however deep it lies.
+std::optional<Student> moodleStudentOf(const HandedInFile& file)
 {
-    const std::string_view entry = topEntryOf(file);
-    if (std::optional<Student> named = studentInMoodleName(entry)) {
-        return named;
-    }
-    if (isInFolder(file)) {
-        return Student{std::string(entry)};
-    }
-    if (mayHoldRule(file) || isZipName(file.path)) {
-        return Student{std::string(stemOf(entry))};
+    for (const std::string_view entry : pathComponents(file.path)) {
+        if (std::optional<Student> student = studentInMoodleName(entry)) {
+            return student;
+        }
     }
     return std::nullopt;
 }
 
-/// Zipping or unpacking often wraps a class in one more folder. A single folder is taken for that, and not for the only
-/// student, if it is named like its \p container, or if it holds what Moodle names or several folders with rules.
-HandedInFiles withoutWrappingFolder(const HandedInFiles& files, std::string_view container)
+bool hasMoodleNames(const HandedInFiles& files)
 {
-    HandedInFiles inner;
-    std::set<std::string_view> folders;
+    return std::ranges::any_of(files, [](const HandedInFile& file) { return moodleStudentOf(file).has_value(); });
+}
+
+/// Returns nullopt for a loose file that cannot be homework, such as the task sheet.
+std::optional<Student> studentOf(const HandedInFile& file)
+{
+    if (std::optional<Student> named = moodleStudentOf(file)) {
+        return named;
+    }
+    if (isInFolder(file)) {
+        return Student{std::string(topEntryOf(file))};
+    }
+    if (mayHoldRule(file) || isZipName(file.path)) {
+        return Student{std::string(stemOf(file.path))};
+    }
+    return std::nullopt;
+}
+
+std::size_t countStudents(const HandedInFiles& files)
+{
+    std::set<std::optional<Student>> students;
+    std::ranges::transform(files, std::inserter(students, students.end()), studentOf);
+    students.erase(std::nullopt);
+    return students.size();
+}
+
+/// Replaces the zip files that are downloads from Moodle by their content.
+HandedInFiles withMoodleDownloadsOpened(const HandedInFiles& files)
+{
+    HandedInFiles opened;
     for (const HandedInFile& file : files) {
-        if (studentOf(file)) {
-            folders.insert(topEntryOf(file));
-        }
-        if (const std::size_t slash = file.path.find('/'); slash != std::string::npos) {
-            inner.push_back({file.path.substr(slash + 1), file.isFolder, file.read});
-        }
-    }
-    if (folders.size() != 1 || inner.empty() || studentInMoodleName(*folders.begin())) {
-        return files;
-    }
-    std::set<std::string_view> students;
-    bool hasMoodleName = false;
-    for (const HandedInFile& file : inner) {
-        hasMoodleName = hasMoodleName || studentInMoodleName(topEntryOf(file));
-        if (isZipName(file.path) || (isInFolder(file) && mayHoldRule(file))) {
-            students.insert(topEntryOf(file));
+        const bool mayBeDownload = file.read && isZipName(file.path) && !isInFolder(file) && !moodleStudentOf(file);
+        const Result<HandedInFiles> content = mayBeDownload ? listHandedInFiles(file) : HandedInFiles();
+        if (content && hasMoodleNames(*content)) {
+            opened.insert(opened.end(), content->begin(), content->end());
+        } else {
+            opened.push_back(file);
         }
     }
-    if (*folders.begin() != container && !hasMoodleName && students.size() < 2) {
-        return files;
+    return opened;
+}
+
+/// Removes the entries of the folders around Moodle's names, such as those of groups, because they are no students.
+HandedInFiles withoutGroupFolders(HandedInFiles files)
+{
+    std::set<std::string, std::less<>> groups;
+    for (const HandedInFile& file : files) {
+        if (moodleStudentOf(file)) {
+            groups.emplace(topEntryOf(file));
+        }
     }
-    std::ranges::copy_if(files, std::back_inserter(inner), [](const HandedInFile& file) { return !studentOf(file); });
-    return inner;
+    std::erase_if(files, [&groups](const HandedInFile& file) {
+        return file.isFolder && !moodleStudentOf(file) && groups.contains(topEntryOf(file));
+    });
+    return files;
+}
+
+/// Zipping or unpacking often wraps a class in further folders. A single folder is taken for that, and not for the only
+/// student, if there are several students in it.
+HandedInFiles withoutWrappingFolders(const HandedInFiles& files)
+{
+    constexpr int kMaxWrappings = 3;
+    HandedInFiles inner = files;
+    for (int depth = 0; depth < kMaxWrappings && countStudents(inner) == 1 && !hasMoodleNames(inner); ++depth) {
+        std::erase_if(inner, [](const HandedInFile& file) { return file.isFolder && topEntryOf(file) == file.path; });
+        for (HandedInFile& file : inner) {
+            file.path.erase(0, file.path.find('/') + 1);
+        }
+    }
+    return countStudents(inner) > 1 ? inner : files;
 }
 
 Result<HandedInFiles> listClass(const std::vector<std::string>& paths, const std::string& ignored)
@@ -111,13 +152,11 @@ Result<HandedInFiles> listClass(const std::vector<std::string>& paths, const std
             return error(GOSSIP_TEXT("There is no file or folder %1"), {path});
         }
     }
-    if (paths.size() != 1 || !(std::filesystem::is_directory(paths.front(), unreadable) || isZipName(paths.front()))) {
-        return listHandedInFiles(paths, ignored);
-    }
-    GOSSIP_TRY_ASSIGN(const HandedInFiles files, listHandedInFiles(paths.front(), ignored));
-    std::vector<std::string> container{std::filesystem::weakly_canonical(paths.front(), unreadable).stem().string()};
-    normalizeNames(container, {});
-    return withoutWrappingFolder(files, container.front());
+    const bool isOneContainer =
+        paths.size() == 1 && (std::filesystem::is_directory(paths.front(), unreadable) || isZipName(paths.front()));
+    GOSSIP_TRY_ASSIGN(const HandedInFiles files,
+                      isOneContainer ? listHandedInFiles(paths.front(), ignored) : listHandedInFiles(paths, ignored));
+    return withoutWrappingFolders(withoutGroupFolders(withMoodleDownloadsOpened(files)));
 }
 
 Result<std::string> ruleIn(const HandedInFile& file)
@@ -183,7 +222,9 @@ private:
         const Result<std::string> rule = ruleIn(file);
         if (!rule) {
             passOver(file, rule.error());
-        } else if (m_rules.insert(*rule).second) {  // A copy of a rule is not a second one.
+        } else if (!m_rules.insert(*rule).second) {  // A copy of a rule is not a second one.
+            passOver(file, std::nullopt);
+        } else {
             m_files.push_back(name);
             m_firstPath = m_firstPath.empty() ? file.path : m_firstPath;
         }

@@ -18,7 +18,7 @@ struct Submission {
 
 struct Homework {
     std::vector<Submission> submissions;  ///< One for each student, sorted by name.
-    std::vector<std::string> passedOver;  ///< The files that are no rules, except for junk.
+    std::vector<std::string> passedOver;  ///< The files that are no rules, or copies of one. Junk is not listed.
 };
 
 /// Reads the untrusted homework of a class, and blocks meanwhile. A single folder or zip file holds the whole class.

@@ -40,6 +40,15 @@ void showInLines(QLabel* label, const QString& text, const QFont& font, int line
     label->setText(text);
 }
 
+void shrinkToOneLine(QLabel* label)
+{
+    QFont font = label->font();
+    while (font.pixelSize() > 1 && QFontMetrics(font).horizontalAdvance(label->text()) >= label->width()) {
+        font.setPixelSize(font.pixelSize() - 1);
+    }
+    label->setFont(font);
+}
+
 }  // namespace
 
 ByHandPage::ByHandPage(ByHandSession& session)
@@ -162,6 +171,11 @@ void ByHandPage::goOn()
     }
 }
 
+void ByHandPage::resizeEvent(QResizeEvent*)
+{
+    refreshTexts();
+}
+
 void ByHandPage::hideEvent(QHideEvent*)
 {
     if (m_session.isPlaying()) {
@@ -188,6 +202,7 @@ void ByHandPage::refreshTexts()
     setRole(m_action, "");
     showInLines(m_action, account.action, uiFont(20), 1);
     showInLines(m_arithmetic, account.arithmetic, uiFont(34, true), 1);
+    shrinkToOneLine(m_arithmetic);
     showInLines(m_effect, account.effect, uiFont(20), 1);
 }
 

@@ -27,6 +27,7 @@ Q_SIGNALS:
     void modelsRequested();  ///< The student wants to go on after the last step.
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
 private:

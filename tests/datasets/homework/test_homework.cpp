@@ -68,6 +68,9 @@ private Q_SLOTS:
         QCOMPARE(m_passedOver.size(), std::size_t(3));
         QCOMPARE(rowsOf({{"a.zip", zip(students)}}, {"a.zip"}), rows);
         QCOMPARE(rowsOf({{"b.zip", zip(inFolder("NET101", students))}}, {"b.zip"}), rows);
+        QCOMPARE(rowsOf({{"downloads/c.zip", zip(students)}, {"downloads/old.csv", "x"}}, {"downloads"}), rows);
+        QCOMPARE(rowsOf(inFolder("groups/A", students.mid(0, 5)) + inFolder("groups/B", students.mid(5)), {"groups"}),
+                 rows);
     }
 
     void aStudentIsAFolderAZipOrAFile()
@@ -85,7 +88,7 @@ private Q_SLOTS:
                                R"(di: There are several rules, so none was graded: "1.lua", "2.lua")",
                                "ed: There is no rule, which is a .lua file."};
         QCOMPARE(rowsOf(inFolder("class", students), {"class"}), rows);
-        QCOMPARE(m_passedOver, (std::vector<std::string>{"cy.pdf", "ann/data.json"}));
+        QCOMPARE(m_passedOver, (std::vector<std::string>{"cy.pdf", "ann/data.json", "ann/deep/r.lua"}));
         QCOMPARE(rowsOf({}, {"class/ann/", "class/bob.ZIP", "class/cy.lua", "class/cy.pdf", "class/di", "class/ed"}),
                  rows);
     }
@@ -93,9 +96,19 @@ private Q_SLOTS:
     void anOnlyStudentIsNotTakenForAClass()
     {
         QCOMPARE(rowsOf({{"one/alpha/rule.zip", zip({{"rule.lua", kRule}})}}, {"one"}), QStringList("alpha: ok"));
-        QCOMPARE(rowsOf({{"two/alpha/1.lua", kRule}, {"two/alpha/2.lua", kOtherRule}}, {"two"}).size(), 1);
-        const QByteArray wrapped = zip({{"three/a.lua", kRule}, {"three/b.lua", kRule}});
-        QCOMPARE(rowsOf({{"three.zip", wrapped}}, {"three.zip"}), QStringList({"a: ok", "b: ok"}));
+        const QByteArray wrapped = zip({{"hw/hw/a.lua", kRule}, {"hw/hw/b.lua", kRule}, {"readme.txt", "x"}});
+        QCOMPARE(rowsOf({{"two.zip", wrapped}}, {"two.zip"}), QStringList({"a: ok", "b: ok"}));
+    }
+
+    void twoStudentsNeverShareARow()
+    {
+        QCOMPARE(rowsOf({{"s1/Kim/r.lua", kRule}, {"s2/Kim/r.lua", kRule}}, {"s1/Kim", "s2/Kim"}),
+                 QStringList({"s1 Kim: ok", "s2 Kim: ok"}));
+        const QByteArray legacy = zip({{"M\x81\x20/r.lua", kRule}, {"M\x94\x20/r.lua", kRule}, {"Di/.r.lua", kRule}});
+        QCOMPARE(rowsOf({{"legacy.zip", legacy}}, {"legacy.zip"}).size(), 3);
+        const QByteArray posing = zip({{"Ann_1_assignsubmission_file/r.lua", kRule},
+                                       {"Ann_1_assignsubmission_file__5_assignsubmission_file/r.lua", kOtherRule}});
+        QCOMPARE(rowsOf({{"posing.zip", posing}}, {"posing.zip"}).front(), "Ann: ok");
     }
 
     void namesFromJapaneseWindowsAreRead()

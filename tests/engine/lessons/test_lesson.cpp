@@ -83,7 +83,7 @@ void TestLesson::init()
 void TestLesson::everyShippedLessonIsSound()
 {
     const QStringList names = QDir(shipped({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-    QCOMPARE(names.size(), 8);
+    QCOMPARE(names.size(), 9);
     for (const QString& name : names) {
         const Result<Lesson> lesson = readLesson(shipped(name).toStdString());
         QVERIFY2(lesson,
@@ -161,7 +161,7 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
     row("other steps", "en.md", "## twice", "## double",
         "en.md: step 2 is \"double\" here and \"twice\" in lesson.json");
-    row("unknown heading", "en.md", "### ask", "### question", "en.md, line 25: unexpected heading");
+    row("unknown heading", "en.md", "### ask", "### question", "en.md, line 29: unexpected heading");
     row("answers", "en.md", "- More than 10 %\n", "", "this step has 2 answers but needs 3");
     row("unknown placeholder", "en.md", "{pairs}", "{couples}", "unknown placeholder {couples}");
     row("a later step", "en.md", "{pairs}", "{crowd}", "unknown placeholder {crowd}");
@@ -169,7 +169,7 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("tag", "en.md", "Now each", "<b>Now</b> each", "links and HTML are not supported");
     row("too long", "ja.md", "自分から行う交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
         "is 120 columns wide but must be 1 to 100");
-    row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 39: this is not plain text");
+    row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 43: this is not plain text");
 }
 
 void TestLesson::errorsAreReportedWithTheirLocation()
