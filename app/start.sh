@@ -25,9 +25,9 @@ done
 if [[ -z ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
     headless=yes
 fi
-programs=(gossiplab-cli)
-if [[ $headless == no ]]; then
-    programs+=(gossiplab)
+first_program=gossiplab
+if [[ $headless == yes ]]; then
+    first_program=gossiplab-cli
 fi
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -82,10 +82,18 @@ if [[ ! -e $build/build.ninja || CMakePresets.json -nt $build/build.ninja ]]; th
     echo "Looking at this system…" >&2
     cmake --preset release >>$log 2>&1 || give_up
 fi
-NINJA_STATUS='[%f/%t] ' cmake --build $build --parallel "$(nproc)" --target "${programs[@]}" 2>&1 | tee -a $log | show_progress || give_up
+NINJA_STATUS='[%f/%t] ' cmake --build $build --parallel "$(nproc)" --target $first_program 2>&1 | tee -a $log | show_progress || give_up
 
 if [[ $headless == no ]]; then
-    exec $build/bin/gossiplab
+    # The window need not wait for the command line, which is built while it is open.
+    nice cmake --build $build --parallel "$(nproc)" --target gossiplab-cli >>$log 2>&1 &
+    status=0
+    $build/bin/gossiplab || status=$?
+    if [[ -n $(jobs -r) ]]; then
+        echo "Building the command line…" >&2
+    fi
+    wait $! || give_up
+    exit "$status"
 fi
 
 echo "No window: running the first scenario on the command line (Ctrl-C stops it cleanly)." >&2

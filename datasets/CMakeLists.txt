@@ -2,7 +2,7 @@
 # The modules that read data, from the lowest to the highest.
 find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 
-gossip_add_module(gossip_datasets_io common io HOT
+gossip_add_module(gossip_datasets_io common io
     MODULES gossip_learning
     LIBRARIES LibArchive::LibArchive gossip::zip EXPAT::EXPAT gossip::utf8proc)
 gossip_add_module(gossip_datasets_folders folders
@@ -12,10 +12,13 @@ gossip_add_module(gossip_datasets_tables tables tables/formats HOT
     LIBRARIES gossip::utf8proc gossip::xxhash)
 gossip_add_module(gossip_datasets_builtin builtin HOT
     MODULES gossip_datasets_tables)
-gossip_add_module(gossip_datasets_images images images/lists HOT
+gossip_add_module(gossip_datasets_images images images/lists
+    HOT_FILES images/image_decoder_netpbm.cpp images/image_decoder_tiff.cpp images/image_sample.cpp images/image_scaler.cpp
+        images/pixel_levels.cpp images/raster_decoder.cpp
     MODULES gossip_datasets_tables
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB gossip::xxhash)
-gossip_add_module(gossip_datasets_import import HOT
+gossip_add_module(gossip_datasets_import import
+    HOT_FILES import/image_signature.cpp import/near_duplicates.cpp
     MODULES gossip_datasets_images gossip_study)
 gossip_add_module(gossip_datasets_catalog catalog inference
     MODULES gossip_datasets_builtin gossip_datasets_import

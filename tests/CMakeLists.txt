@@ -10,6 +10,7 @@
 #     stress, fuzz    tests/run.sh --stress
 # The second group says how it is run:
 #     threads         It starts threads. ThreadSanitizer runs only these, because it finds nothing in the others.
+#     reader          It reads untrusted input. AddressSanitizer runs these, and those labeled quick or threads.
 #     serial          It depends on real time on all cores: a node that is kept from the processor counts as silent.
 #     long            It starts first, and has a longer time limit.
 #     avx2            It runs without AVX-512.
@@ -20,6 +21,14 @@
 # tests/run.sh builds and runs only the tests in and below these folders, and the scripts that are labeled "quick".
 set(quick_folders engine/core engine/exchange engine/learning/nn engine/scenario engine/run/metrics journeys)
 add_custom_target(quick_tests)
+# The tests in and below these folders read files or network input, and get the label "reader".
+set(reader_folders datasets engine/core engine/scenario engine/learning/backbone engine/learning/model_files engine/run/folder
+    engine/compare engine/study engine/lessons engine/remote engine/report)
+# These two let the sanitizers build the tests without and with the window in separate stages.
+foreach(group headless_tests window_tests)
+    add_custom_target(${group})
+    add_dependencies(${group} gossiplab-cli)
+endforeach()
 
 find_program(PYTHON_PROGRAM python3 HINTS /usr/bin)
 add_subdirectory(arch)
@@ -131,6 +140,15 @@ function(gossip_add_test_program folder folder_labels base)
         list(APPEND folder_labels quick)
         add_dependencies(quick_tests ${program})
     endif()
+    list(JOIN reader_folders "|" any_reader_folder)
+    if(folder MATCHES "^(${any_reader_folder})(/|$)")
+        list(APPEND folder_labels reader)
+    endif()
+    if("gui" IN_LIST folder_labels)
+        add_dependencies(window_tests gossiplab ${program})
+    else()
+        add_dependencies(headless_tests ${program})
+    endif()
     file(GLOB sources CONFIGURE_DEPENDS ${folder}/test_*.cpp)
     set(names "")
     foreach(source IN LISTS sources)
@@ -213,6 +231,7 @@ set_property(TEST test_many_comparison_kills APPEND PROPERTY ENVIRONMENT GOSSIP_
 # --- Scripts ---
 
 gossip_add_test(test_start LABELS cli quick COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/test_start.sh)
+gossip_add_test(test_stages LABELS cli quick COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/test_stages.sh)
 gossip_add_script_test(test_cli_outputs app/cli/test_outputs.py LABELS cli quick)
 gossip_add_script_test(test_cli_study app/cli/test_study.py LABELS cli long)
 gossip_add_script_test(test_cli_notebook app/cli/test_notebook.py LABELS cli)

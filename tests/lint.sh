@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Checks the format of C++ files, and runs clang-tidy on those of the product.
+# Checks the format of C++ files, and runs clang-tidy on them.
 set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/lint.sh [COMMIT | --all | --format]
+usage: tests/lint.sh [COMMIT | --all | --tests | --format]
 
 Checks the C++ files that differ from COMMIT (default: HEAD), including new ones. It compiles nothing, and takes about a
 quarter of a minute per file. The checks are in .clang-format and .clang-tidy.
-With --all, it checks all files, a module at a time.
+With --all, it checks the whole product, a module at a time, and with --tests all tests.
 With --format, it checks only the format, of all files.
 HELP
 }
@@ -25,28 +25,34 @@ check_format() {
     fi
 }
 
-# tidy BUILD_FOLDER: reads the names of the files from its input.
-tidy() { xargs --no-run-if-empty --delimiter='\n' --max-args=1 --max-procs="$(nproc)" clang-tidy-19 --quiet -p "$1"; }
+# tidy BUILD_FOLDER [OPTION]...: reads the names of the files from its input.
+tidy() { xargs --no-run-if-empty --delimiter='\n' --max-args=1 --max-procs="$(nproc)" clang-tidy-19 --quiet -p "$@"; }
+
+# configure BUILD_FOLDER [CMAKE OPTION]...
+configure() {
+    cmake --preset lint -B "$@" --log-level=WARNING >/dev/null || return
+    # The tests and the modules of the window include what moc generates.
+    ninja -C "$1" -t targets all | grep -oP '^\w+_autogen(?=:)' | xargs ninja -C "$1" >/dev/null
+}
 
 # Reads the names of the files from its input.
 tidy_files() {
     local file
-    cmake --preset lint --log-level=WARNING >/dev/null || return
+    configure build/lint || return
     while read -r file; do
         # A source that this system does not compile, such as that for Windows, cannot be parsed here.
-        if [[ $file != tests/* ]] && { [[ $file == *.h ]] || grep -qF "\"$PWD/$file\"" build/lint/compile_commands.json; }; then
+        if [[ $file == *.h && $file != tests/* ]] || grep -qF "\"$PWD/$file\"" build/lint/compile_commands.json; then
             echo "$file"
         fi
     done | tidy build/lint
 }
 
+# tidy_modules GREP_OPTION...: checks the units whose paths the options select.
 # Most of the time goes into the headers of libraries, which a unity build reads only once per module.
 tidy_modules() {
     local build=build/lint-unity
-    cmake --preset lint -B $build -DCMAKE_UNITY_BUILD=ON --log-level=WARNING >/dev/null || return
-    # The modules of the window include what moc generates.
-    ninja -C $build -t targets all | grep -oP '^\w+_autogen(?=:)' | xargs ninja -C $build >/dev/null || return
-    grep -oP '"file": "\K[^"]+' $build/compile_commands.json | grep -vE '/qrc_|_autogen/' | tidy $build
+    configure $build -DCMAKE_UNITY_BUILD=ON || return
+    grep -oP '"file": "\K[^"]+' $build/compile_commands.json | grep -vE '/qrc_|_autogen/' | grep "$@" | tidy $build "${config[@]}"
 }
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -54,7 +60,8 @@ base=${1:-HEAD}
 case "$base" in
     -h | --help) usage; exit 0 ;;
     --format) check_format <<<"$(all_files)"; exit ;;
-    --all) listed=$(all_files) ;;
+    --all) listed=$(all_files | grep -v '^tests/') ;;
+    --tests) listed=$(all_files | grep '^tests/') ;;
     -*) usage >&2; exit 2 ;;
     *) listed=$(git diff --name-only --diff-filter=d "$base" -- '*.h' '*.cpp' &&
         git ls-files --others --exclude-standard -- '*.h' '*.cpp') ;;
@@ -67,8 +74,13 @@ fi
 app/install-packages.sh lint
 status=0
 check_format <<<"$listed" || status=1
+test_units="^$PWD/(build/lint-unity/)?tests/"
 if [[ $base == --all ]]; then
-    tidy_modules || status=1
+    config=()
+    tidy_modules -vE "$test_units" || status=1
+elif [[ $base == --tests ]]; then
+    config=(--config-file=tests/.clang-tidy)   # A unit lies in the build folder, from where this file would not be found.
+    tidy_modules -E "$test_units" || status=1
 else
     tidy_files <<<"$listed" || status=1
 fi

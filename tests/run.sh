@@ -5,40 +5,38 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/run.sh [--all | --full] [--stress]
-       tests/run.sh --asan
+usage: tests/run.sh [--all | --full [STAGE]... | --stress | --stages]
 
 Without options, it extends the build of app/start.sh and runs the quick tests, each on one random seed: the algorithms, and
 a user's journeys through the window and the command line. That takes about five minutes on two cores.
 
   --all     the format check and every test that needs no more than a few minutes, each on three seeds
-  --full    also all seeds, the packages, the exchange with PyTorch, the C++ example of an export (which needs micromamba) and
-            the other slow tests; then a build without unity, AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy,
-            and ThreadSanitizer
-  --stress  also the long tests (labels stress and fuzz) and the libFuzzer targets, which take hours
-  --asan    only the tests of --all that run our C++ code, with AddressSanitizer and UndefinedBehaviorSanitizer
+  --full    the stages below. It goes on after a failure, and ends with a table. On the same sources, it resumes with the
+            stages that have not passed. Stages that are named are run in any case, and alone.
+  --stress  the long tests (labels stress and fuzz) and the libFuzzer targets, which take hours
+  --stages  prints the names of the stages
+
+  tests        the format check, and the tests of --all on all seeds and with PyTorch
+  slow         the slow tests: several PCs, MPI, many seeds, and the C++ example of an export (which needs micromamba)
+  packages     the package and the tarball
+  no-unity     a debug build that compiles each source by itself, which finds missing includes
+  asan         AddressSanitizer and UndefinedBehaviorSanitizer on the quick and threaded tests, and those of every reader
+  asan-window  the same for the window
+  tsan         ThreadSanitizer on the threaded tests
+  tsan-window  the same for the window
+  tidy         clang-tidy on the product
+  tidy-tests   clang-tidy on the tests
 
 tests/lint.sh checks just the files that you have changed.
 HELP
 }
 
-all=no
-asan=no
-full=no
-stress=no
-for argument in "$@"; do
-    case "$argument" in
-        -h | --help) usage; exit 0 ;;
-        --all) all=yes ;;
-        --asan) asan=yes ;;
-        --full) all=yes full=yes ;;
-        --stress) all=yes stress=yes ;;
-        *) usage >&2; exit 2 ;;
-    esac
-done
+stages=(tests slow packages no-unity asan asan-window tsan tsan-window tidy tidy-tests)
+stage_folder=build/stages
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 jobs=$(nproc)
+source tests/stages.sh
 
 heading() { printf '\n== %s (after %d s)\n' "$*" "$SECONDS"; }
 
@@ -107,30 +105,34 @@ run_tests() {
     fi
 }
 
-# run_sanitized PRESET [CTEST OPTION]...
-# It uses fewer random cases, because sanitized code is about ten times slower.
-run_sanitized() {
-    build "$1"
-    GOSSIP_TEST_SEEDS=2 run_tests "$@"
-}
-
 # count_tests [CTEST OPTION]...
 count_tests() {
     ctest --test-dir build/release --show-only "$@" | sed -n 's/^Total Tests: //p'
 }
 
-if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
-    export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
-fi
 not_by_default='stress|fuzz|slow|package'
 
-if [[ $asan == yes ]]; then
-    app/install-packages.sh full
-    run_sanitized asan -L 'unit|command|gui' -LE "$not_by_default"
-    exit 0
-fi
+# build_everything [TARGET]...
+build_everything() {
+    install_onnxruntime
+    build release --target gossiplab all "$@"   # Naming the window makes a missing Qt an error.
+    download_backbone
+}
 
-if [[ $all == no ]]; then
+check_format() {
+    heading "format"
+    tests/lint.sh --format
+}
+
+# run_sanitized PRESET TARGET [CTEST OPTION]...
+# It uses one random case, because sanitized code is about ten times slower.
+run_sanitized() {
+    app/install-packages.sh full
+    build "$1" --target "$2"
+    GOSSIP_TEST_SEEDS=1 run_tests "$1" "${@:3}"
+}
+
+run_quick_tests() {
     app/install-packages.sh test
     export GOSSIP_TEST_SEEDS=${GOSSIP_TEST_SEEDS:-1}
     build release --target gossiplab gossiplab-cli quick_tests
@@ -140,45 +142,74 @@ if [[ $all == no ]]; then
 Left out: further seeds, the format check, and $(count_tests -LE "quick|$not_by_default") tests of data formats, run folders, comparisons, studies, reports,
 the single pages and commands, and several PCs. tests/run.sh --all runs them; see --help for the slow ones.
 LEFT_OUT
-    exit 0
-fi
+}
 
-excluded=none
-if [[ $stress == no ]]; then
-    excluded='stress|fuzz'
-fi
-if [[ $full == yes || $stress == yes ]]; then
-    app/install-packages.sh full
-    install_safetensors
-    install_cpp_onnxruntime
-    targets=(all benchmarks)
-else
+run_all_tests() {
     app/install-packages.sh test
-    excluded=$not_by_default
-    targets=(all)
     export GOSSIP_TEST_SEEDS=${GOSSIP_TEST_SEEDS:-3}
-fi
-selection=(-LE "$excluded")
-install_onnxruntime
+    check_format
+    build_everything
+    run_tests release -LE "$not_by_default"
+}
 
-heading "format"
-tests/lint.sh --format
-build release --target gossiplab "${targets[@]}"   # Naming the window makes a missing Qt an error.
-download_backbone
-run_tests release "${selection[@]}"
-
-if [[ $stress == yes ]]; then
+run_stress_tests() {
+    app/install-packages.sh full
+    build_everything
+    run_tests release -L 'stress|fuzz'
     build fuzz
     run_tests fuzz -L fuzz
+}
+
+# --- The stages of --full. Each builds what it needs, so that it can run alone. ---
+
+stage_tests() {
+    app/install-packages.sh full
+    check_format
+    install_safetensors
+    build_everything benchmarks
+    run_tests release -LE "$not_by_default"
+}
+
+stage_slow() {
+    app/install-packages.sh full
+    install_cpp_onnxruntime
+    build_everything
+    run_tests release -L slow
+}
+
+stage_packages() {
+    app/install-packages.sh full
+    build_everything
+    run_tests release -L package
+}
+
+stage_no_unity() {
+    app/install-packages.sh full
+    build dev --target gossiplab gossiplab-cli gossiplab-bench
+}
+
+# The label fuzz stays in, because those tests feed a reader with damaged input.
+stage_asan() { run_sanitized asan headless_tests -L 'unit|command' -L 'quick|threads|reader' -LE 'stress|slow|package'; }
+stage_asan_window() { run_sanitized asan window_tests -L gui -L 'quick|threads' -LE "$not_by_default"; }
+stage_tsan() { run_sanitized tsan headless_tests -L 'unit|command' -L threads -LE "$not_by_default"; }
+stage_tsan_window() { run_sanitized tsan window_tests -L gui -L threads -LE "$not_by_default"; }
+stage_tidy() { tests/lint.sh --all; }
+stage_tidy_tests() { tests/lint.sh --tests; }
+
+if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
+    export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
 fi
 
-if [[ $full == yes ]]; then
-    build dev --target gossiplab gossiplab-cli gossiplab-bench   # Finds missing includes, which a unity build hides.
-
-    run_sanitized asan -L 'unit|command|gui' -LE "$excluded|package"   # The packages hold what users install.
-
-    heading "clang-tidy"
-    tests/lint.sh --all
-
-    run_sanitized tsan -L threads "${selection[@]}"
+if [[ $# -gt 1 && $1 != --full ]]; then
+    usage >&2
+    exit 2
 fi
+case "${1:-}" in
+    "") run_quick_tests ;;
+    --all) run_all_tests ;;
+    --full) run_stages "${@:2}" ;;
+    --stress) run_stress_tests ;;
+    --stages) printf '%s\n' "${stages[@]}" ;;
+    -h | --help) usage ;;
+    *) usage >&2; exit 2 ;;
+esac

@@ -39,6 +39,6 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       # Clang 14's sanitizers cannot start with the runner's wide address space randomization.
-      - run: setarch --addr-no-randomize tests/run.sh --asan
+      - run: setarch --addr-no-randomize tests/run.sh --full asan asan-window
         env:
           TMPDIR: /tmp

@@ -12,15 +12,16 @@ foreach(level hot cold)
 endforeach()
 target_compile_options(gossip_headers_hot PRIVATE ${GOSSIP_HOT_OPTIONS})
 
-# gossip_add_module(<target> <folder>... [HOT] [MODULES <target>...] [LIBRARIES <library>...])
+# gossip_add_module(<target> <folder>... [HOT | HOT_FILES <source>...] [MODULES <target>...] [LIBRARIES <library>...])
 #
 # Defines a static library from the sources directly in the given folders.
 #   HOT        optimizes it fully. Use it for code that runs per step, per message, per pixel or per cell.
+#   HOT_FILES  optimizes only these sources fully, in a module that is mostly other code.
 #   MODULES    are the modules and layers that it builds on. They must be defined already, which rules out cycles.
 #              tests/arch checks that it includes only their headers and those that they build on.
 #   LIBRARIES  are third-party libraries that it uses privately.
 function(gossip_add_module target)
-    cmake_parse_arguments(arg "HOT" "" "MODULES;LIBRARIES" ${ARGN})
+    cmake_parse_arguments(arg "HOT" "" "HOT_FILES;MODULES;LIBRARIES" ${ARGN})
     foreach(module IN LISTS arg_MODULES)
         if(NOT TARGET ${module})
             message(FATAL_ERROR "${target} depends on ${module}, which must be defined before it.")
@@ -39,7 +40,23 @@ function(gossip_add_module target)
     if(arg_HOT)
         target_compile_options(${target} PRIVATE ${GOSSIP_HOT_OPTIONS})
         set_property(TARGET ${target} PROPERTY GOSSIP_HOT ON)
+    elseif(arg_HOT_FILES)
+        gossip_optimize_files(${target} ${arg_HOT_FILES})
     endif()
+endfunction()
+
+# CMake compiles a source with options of its own by itself, so a unity build gets one source that includes them all.
+function(gossip_optimize_files target)
+    set(sources ${ARGN})
+    if(CMAKE_UNITY_BUILD)
+        set_source_files_properties(${sources} PROPERTIES HEADER_FILE_ONLY ON)
+        list(TRANSFORM sources REPLACE ".+" "#include \"${CMAKE_CURRENT_SOURCE_DIR}/\\0\"\n" OUTPUT_VARIABLE includes)
+        list(JOIN includes "" includes)
+        set(sources ${CMAKE_CURRENT_BINARY_DIR}/${target}_hot.cpp)
+        file(CONFIGURE OUTPUT ${sources} CONTENT "${includes}")
+        target_sources(${target} PRIVATE ${sources})
+    endif()
+    set_source_files_properties(${sources} PROPERTIES COMPILE_OPTIONS "${GOSSIP_HOT_OPTIONS}" SKIP_PRECOMPILE_HEADERS ON)
 endfunction()
 
 # gossip_add_layer(<target>)

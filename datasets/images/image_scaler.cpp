@@ -2,6 +2,7 @@
 #include "datasets/images/image_scaler.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 
 namespace gossip::datasets {
@@ -60,6 +61,8 @@ ImageScaler::ImageScaler(const AxisScaling& rows, const AxisScaling& columns, in
 
 void ImageScaler::addRow(int row, std::span<const double> planes)
 {
+    assert(row >= 0);
+    assert(planes.size() >= m_planes * m_width);
     const auto endOf = [](const Taps& source) { return source.first + int(source.weights.size()); };
     while (m_firstRow < m_rows.size() && endOf(m_rows[m_firstRow]) <= row) {
         ++m_firstRow;

@@ -10,6 +10,7 @@
 #include "engine/learning/scores/inspection.h"
 
 #include <algorithm>
+#include <cassert>
 #include <map>
 #include <set>
 #include <tuple>
@@ -288,6 +289,7 @@ void collectViews(Dataset& data, const ImportReport& report)
 
 LabeledSamples& samplesIn(Dataset& data, Split split)
 {
+    assert(split != Split::excluded);
     if (split == Split::training) {
         return data.train;
     }

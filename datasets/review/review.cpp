@@ -10,6 +10,7 @@
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
+#include <cassert>
 #include <filesystem>
 #include <set>
 
@@ -367,6 +368,7 @@ Result<void> Review::correct(std::span<const std::size_t> indices, const std::st
 
 Result<void> Review::undo()
 {
+    assert(!m_history.empty());
     GOSSIP_TRY(store(m_history.back()));
     m_history.pop_back();
     return {};

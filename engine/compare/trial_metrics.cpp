@@ -18,6 +18,7 @@
 #include "engine/run/metrics/run_state_names.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <cstdint>
 #include <limits>
@@ -124,6 +125,7 @@ std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metri
 
 const CurvePoint& arrivalAt(double accuracy, const std::vector<CurvePoint>& curve)
 {
+    assert(!curve.empty());
     const CurvePoint* previous = nullptr;
     for (const CurvePoint& point : curve) {
         if (!std::isfinite(point.accuracy)) {

@@ -3,6 +3,7 @@
 
 #include "engine/core/archive.h"
 
+#include <cassert>
 #include <cmath>
 #include <numbers>
 #include <utility>
@@ -25,6 +26,7 @@ void RandomStream::refill()
 
 std::uint32_t RandomStream::below(std::uint32_t bound)
 {
+    assert(bound >= 1);
     // Lemire, "Fast random integer generation in an interval", 2019: reject the few values that would bias.
     std::uint64_t product = std::uint64_t{next()} * bound;
     if (std::uint32_t(product) < bound) {

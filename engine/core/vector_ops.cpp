@@ -3,6 +3,7 @@
 
 #include <array>
 #include <bit>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 
@@ -38,6 +39,7 @@ double laneSum(std::size_t count, Term term)
 
 void mixInto(std::span<float> y, std::span<const float> x, float share)
 {
+    assert(x.size() == y.size());
     for (std::size_t i = 0; i < y.size(); ++i) {
         y[i] += share * (x[i] - y[i]);
     }
@@ -45,6 +47,7 @@ void mixInto(std::span<float> y, std::span<const float> x, float share)
 
 void addScaled(std::span<float> y, std::span<const float> x, float factor)
 {
+    assert(x.size() == y.size());
     for (std::size_t i = 0; i < y.size(); ++i) {
         y[i] += factor * x[i];
     }
@@ -52,6 +55,7 @@ void addScaled(std::span<float> y, std::span<const float> x, float factor)
 
 void addTo(std::span<double> sum, std::span<const float> x)
 {
+    assert(x.size() == sum.size());
     for (std::size_t i = 0; i < sum.size(); ++i) {
         sum[i] += double(x[i]);
     }
@@ -59,6 +63,7 @@ void addTo(std::span<double> sum, std::span<const float> x)
 
 double squaredDistance(std::span<const float> x, std::span<const float> y)
 {
+    assert(x.size() == y.size());
     return laneSum(x.size(), [&](std::size_t i) {
         const double gap = double(x[i]) - double(y[i]);
         return gap * gap;

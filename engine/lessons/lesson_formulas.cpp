@@ -39,33 +39,34 @@ std::optional<double> contractionPerStep(const Scenario& scenario)
     return 1.0 - spectralGap(*graph).gap;
 }
 
-/// Returns for how long the workers of \p fault have been down by \p timeS.
-double downtimeBy(const Fault& fault, double timeS)
+/// Returns for how long the workers of \p intervention have been down by \p timeS.
+double downtimeBy(const Intervention& intervention, double timeS)
 {
-    if (fault.kind != FaultKind::crash || fault.workers.empty()) {
+    if (intervention.kind != InterventionKind::crash || intervention.workers.empty()) {
         return 0.0;
     }
-    return std::clamp(timeS - fault.atS, 0.0, fault.forS.value_or(timeS));
+    return std::clamp(timeS - intervention.atS, 0.0, intervention.forS.value_or(timeS));
 }
 
 /// Returns the steps per worker by \p timeS, with one lasting slowdown or one crash (lessons 5 and 6).
 std::optional<double> predictedSteps(const Scenario& scenario, double timeS)
 {
     // The default fault, a crash of no worker, stands for a run without faults.
-    const Fault fault = scenario.faults.empty() ? Fault() : scenario.faults.front();
-    const bool isLastingSlowdown = fault.kind == FaultKind::slow && fault.atS == 0.0 && !fault.forS;
-    const bool isCovered = fault.kind == FaultKind::crash || isLastingSlowdown;
-    if (!isCovered || scenario.faults.size() > 1 || !scenario.workers.speed.empty()) {
+    const Intervention intervention = scenario.interventions.empty() ? Intervention() : scenario.interventions.front();
+    const bool isLastingSlowdown =
+        intervention.kind == InterventionKind::slow && intervention.atS == 0.0 && !intervention.forS;
+    const bool isCovered = intervention.kind == InterventionKind::crash || isLastingSlowdown;
+    if (!isCovered || scenario.interventions.size() > 1 || !scenario.workers.speed.empty()) {
         return std::nullopt;
     }
     const double n = scenario.workers.count;
-    const double affectedShare = double(fault.workers.size()) / n;
-    const double downS = downtimeBy(fault, timeS);
+    const double affectedShare = double(intervention.workers.size()) / n;
+    const double downS = downtimeBy(intervention, timeS);
     const double stepS = 1e-3 * scenario.workers.stepMs;
 
     // With push gossip no worker waits, so only the affected workers lose steps.
     if (findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes) {
-        return (timeS - affectedShare * downS) * (1.0 - affectedShare + affectedShare / fault.factor) / stepS;
+        return (timeS - affectedShare * downS) * (1.0 - affectedShare + affectedShare / intervention.factor) / stepS;
     }
 
     // With a collective, all workers move at the pace of the slowest, and wait for a crashed one until the timeout.
@@ -84,7 +85,7 @@ std::optional<double> predictedSteps(const Scenario& scenario, double timeS)
     // A round passes 2 (n - 1) messages in sequence around the ring. This is their latency per step, in seconds.
     const double ringS = 2e-3 * (n - 1.0) * scenario.network.latencyMs / stepsPerRound;
     // All workers lose the time until the timeout, and only the crashed ones lose the rest of the downtime.
-    return (timeS - stalledS - affectedShare * (downS - stalledS)) / (stepS * fault.factor + ringS);
+    return (timeS - stalledS - affectedShare * (downS - stalledS)) / (stepS * intervention.factor + ringS);
 }
 
 /// Returns true for push gossip with a fixed probability, which excludes a rule and an adaptive probability.
@@ -102,7 +103,7 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         const double n = scenario.workers.count;
         const double stepS = 1e-3 * scenario.workers.stepMs;
         LessonMetrics values;
-        if (contraction && scenario.faults.empty()) {
+        if (contraction && scenario.interventions.empty()) {
             values[lessons::kDifferencesLeft] = std::pow(*contraction, timeS / stepS);
         }
         if (const std::optional<double> steps = predictedSteps(scenario, timeS)) {
@@ -115,7 +116,7 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         if (scenario.workload != Workload::training) {
             // Push-sum conserves the weighted sum, so the values converge to the true mean.
             values[lessons::kMeanError] = 0.0;
-        } else if (scenario.faults.empty()) {
+        } else if (scenario.interventions.empty()) {
             // Per step, a worker pushes p models, and all-reduce sends 2 (n - 1) / n. A cut link would carry none.
             values[lessons::kTrafficShare] =
                 initialExchangeProbability(scenario.protocol).value_or(1.0) * n / (2.0 * (n - 1.0));

@@ -342,7 +342,7 @@ Table variantTable(const ComparisonResult& result)
     return table;
 }
 
-std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
+std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& interventions)
 {
     if (result.plan.searches) {
         return {searchFigure(result)};
@@ -376,7 +376,7 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
     }
     const auto addCurves = [&](CurveMetric metric) {
         LineFigure figure = curveFigure(curves, metric);
-        figure.faultSpans = faults;
+        figure.faultSpans = interventions;
         figures.emplace_back(std::move(figure));
     };
     addCurves(measure);

@@ -15,9 +15,9 @@ Table variantTable(const ComparisonResult& result);
 
 /// Returns the charts, the most informative first. Depending on what was varied, that is the quality against the
 /// matched traffic, one line per protocol over the only varied number, or a heat map of a grid of two settings. The
-/// race to the target and the curves over time follow, for at most twelve variants. The curves show \p faults.
+/// race to the target and the curves over time follow, for at most twelve variants. The curves show \p interventions.
 /// A search has only searchFigure().
-std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults = {});
+std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& interventions = {});
 
 /// Returns the warnings and notes of all variants, in their order.
 std::vector<LocalizedText> variantWarnings(const ComparisonResult& result);

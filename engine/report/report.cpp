@@ -13,7 +13,7 @@
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/derived_metrics.h"
-#include "engine/run/metrics/fault_history.h"
+#include "engine/run/metrics/intervention_history.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/scenario/command_line.h"
 #include "engine/scenario/effective_settings.h"
@@ -98,11 +98,11 @@ std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const Da
 Scenario scenarioAsRun(const RunFiles& files)
 {
     Scenario scenario = files.document.scenario();
-    FaultHistory history(scenario);
+    InterventionHistory history(scenario);
     for (const Event& event : files.events) {
         history.add(event);
     }
-    scenario.faults = history.schedule();
+    scenario.interventions = history.schedule();
     return scenario;
 }
 
@@ -114,11 +114,11 @@ std::string repeatCommand(const Scenario& asRun, const RunFiles& files)
         return *command;
     }
     const std::string command = "gossiplab-cli " + subcommand + " scenario.json";
-    if (asRun.faults == files.scenario.faults) {
+    if (asRun.interventions == files.scenario.interventions) {
         return command;
     }
     // The command would refuse a fault that means nothing to this protocol.
-    return command + " " + formatSetOptions({faultsSetting(withoutUnusedFaults(asRun))});
+    return command + " " + formatSetOptions({faultsSetting(withoutUnusedInterventions(asRun))});
 }
 
 std::optional<double> stoppedAtS(const RunFiles& files)
@@ -254,11 +254,11 @@ LocalizedText comparisonQuestion(const ComparisonResult& result)
     return {GOSSIP_TEXT("Which variant gives the smallest consensus distance?"), {}};
 }
 
-Section comparisonResultsSection(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
+Section comparisonResultsSection(const ComparisonResult& result, const std::vector<FaultSpan>& interventions)
 {
     Section section{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
     addParagraph(section.blocks, Paragraph::Kind::note, result.notes);
-    for (Figure& figure : variantFigures(result, faults)) {
+    for (Figure& figure : variantFigures(result, interventions)) {
         section.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }
     return section;
@@ -324,9 +324,9 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     document.chartContext = dataAndModelLabels(scenario, dataset, plan.keys);
     std::vector<LocalizedText> warnings = variantWarnings(result);
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
-    std::vector<FaultSpan> faults;
+    std::vector<FaultSpan> interventions;
     if (run) {
-        faults = run->faultSpans;
+        interventions = run->faultSpans;
         warnings.insert(warnings.end(), run->files.readWarnings.begin(), run->files.readWarnings.end());
     }
     if (!result.isComplete) {
@@ -351,7 +351,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         addSection(blocks, protocolsSection(result));
     } else {
         blocks.emplace_back(Description{scenario.description});
-        addSection(blocks, comparisonResultsSection(result, faults));
+        addSection(blocks, comparisonResultsSection(result, interventions));
     }
     addVariantRuleSections(blocks, result);
     addSection(blocks, comparisonSettingsSection(result, scenario, dataset, run));

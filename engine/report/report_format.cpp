@@ -2,7 +2,7 @@
 #include "engine/report/report_format.h"
 
 #include "engine/core/platform/system_info.h"
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -44,8 +44,8 @@ TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario
     return names;
 }
 
-/// Lists the values that \p fault gives to links, such as "latency 20 ms, packet loss 5 %".
-LocalizedText linkSettingsText(const Fault& fault)
+/// Lists the values that \p intervention gives to links, such as "latency 20 ms, packet loss 5 %".
+LocalizedText linkSettingsText(const Intervention& intervention)
 {
     LocalizedText all;
     const auto add = [&all](const LocalizedText& setting) {
@@ -55,22 +55,22 @@ LocalizedText linkSettingsText(const Fault& fault)
             all = {GOSSIP_TEXT("%1, %2"), {all, setting}};
         }
     };
-    if (fault.latencyMs) {
-        add({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*fault.latencyMs, 5)}});
+    if (intervention.latencyMs) {
+        add({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*intervention.latencyMs, 5)}});
     }
-    if (fault.jitterMs) {
-        add({GOSSIP_TEXT("jitter %1 ms"), {formatSignificant(*fault.jitterMs, 5)}});
+    if (intervention.jitterMs) {
+        add({GOSSIP_TEXT("jitter %1 ms"), {formatSignificant(*intervention.jitterMs, 5)}});
     }
-    if (fault.bandwidthMbps == 0.0) {
+    if (intervention.bandwidthMbps == 0.0) {
         add({GOSSIP_TEXT("bandwidth unlimited"), {}});
-    } else if (fault.bandwidthMbps) {
-        add({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*fault.bandwidthMbps, 7)}});
+    } else if (intervention.bandwidthMbps) {
+        add({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*intervention.bandwidthMbps, 7)}});
     }
-    if (fault.packetLoss) {
-        add({GOSSIP_TEXT("packet loss %1"), {formatCompactPercent(*fault.packetLoss)}});
+    if (intervention.packetLoss) {
+        add({GOSSIP_TEXT("packet loss %1"), {formatCompactPercent(*intervention.packetLoss)}});
     }
-    if (fault.loss) {
-        add({GOSSIP_TEXT("dropped messages %1"), {formatCompactPercent(*fault.loss)}});
+    if (intervention.loss) {
+        add({GOSSIP_TEXT("dropped messages %1"), {formatCompactPercent(*intervention.loss)}});
     }
     return all;
 }
@@ -143,60 +143,61 @@ TextArgument classLabel(const std::string& name, bool isBuiltIn)
     return isBuiltIn ? translatable(name) : name;
 }
 
-LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
+LocalizedText faultLabel(const Intervention& intervention, const Scenario& scenario)
 {
-    const FaultKindInfo& info = faultKindInfo(fault.kind);
-    if (info.takes(FaultField::probability)) {
-        return {info.texts.band, {formatCompactPercent(fault.probability)}};
+    const InterventionKindInfo& info = interventionKindInfo(intervention.kind);
+    if (info.takes(InterventionField::probability)) {
+        return {info.texts.band, {formatCompactPercent(intervention.probability)}};
     }
-    return {info.texts.band, {formatReplicaNames(fault.workers, scenario)}};
+    return {info.texts.band, {formatReplicaNames(intervention.workers, scenario)}};
 }
 
-LocalizedText describeFault(const Fault& fault, Event::Phase phase)
+LocalizedText describeIntervention(const Intervention& intervention, Event::Phase phase)
 {
-    const FaultKindInfo& info = faultKindInfo(fault.kind);
-    const FaultTexts texts = faultTextsOf(fault);
+    const InterventionKindInfo& info = interventionKindInfo(intervention.kind);
+    const InterventionTexts texts = interventionTextsOf(intervention);
     const char* text = phase == Event::Phase::ends ? texts.ended : texts.began;
-    if (info.takes(FaultField::factor)) {
-        return {text, {formatSignificant(fault.factor, 3)}};
+    if (info.takes(InterventionField::factor)) {
+        return {text, {formatSignificant(intervention.factor, 3)}};
     }
-    if (info.takes(FaultField::probability)) {
-        return {text, {formatCompactPercent(fault.probability)}};
+    if (info.takes(InterventionField::probability)) {
+        return {text, {formatCompactPercent(intervention.probability)}};
     }
-    return {text, {linkSettingsText(fault)}};
+    return {text, {linkSettingsText(intervention)}};
 }
 
-LocalizedText faultTargets(const Fault& fault, const Scenario& scenario)
+LocalizedText interventionTargets(const Intervention& intervention, const Scenario& scenario)
 {
-    if (!fault.workers.empty()) {
-        return localizedName(formatReplicaNames(fault.workers, scenario));
+    if (!intervention.workers.empty()) {
+        return localizedName(formatReplicaNames(intervention.workers, scenario));
     }
-    if (fault.from != kNoReplica) {
-        return {"%1 → %2", {formatReplicaNames({fault.from}, scenario), formatReplicaNames({fault.to}, scenario)}};
+    if (intervention.from != kNoReplica) {
+        return {"%1 → %2",
+                {formatReplicaNames({intervention.from}, scenario), formatReplicaNames({intervention.to}, scenario)}};
     }
-    if (fault.groups.empty()) {
+    if (intervention.groups.empty()) {
         return {GOSSIP_TEXT("all"), {}};
     }
     constexpr std::size_t kMaxSides = 4;
-    LocalizedText sides = localizedName(formatReplicaNames(fault.groups.front(), scenario));
-    for (std::size_t i = 1; i < std::min(fault.groups.size(), kMaxSides); ++i) {
-        sides = {"%1 | %2", {sides, formatReplicaNames(fault.groups[i], scenario)}};
+    LocalizedText sides = localizedName(formatReplicaNames(intervention.groups.front(), scenario));
+    for (std::size_t i = 1; i < std::min(intervention.groups.size(), kMaxSides); ++i) {
+        sides = {"%1 | %2", {sides, formatReplicaNames(intervention.groups[i], scenario)}};
     }
-    if (fault.groups.size() > kMaxSides) {
+    if (intervention.groups.size() > kMaxSides) {
         return {"%1 | …", {sides}};
     }
     return sides;
 }
 
-ColorRole colorRoleOf(FaultKind kind)
+ColorRole colorRoleOf(InterventionKind kind)
 {
-    switch (faultKindInfo(kind).style) {
-    case FaultStyle::failure:
+    switch (interventionKindInfo(kind).style) {
+    case InterventionStyle::failure:
         return ColorRole::failed;
-    case FaultStyle::cut:
+    case InterventionStyle::cut:
         return ColorRole::cut;
-    case FaultStyle::neutral:
-    case FaultStyle::slowdown:
+    case InterventionStyle::neutral:
+    case InterventionStyle::slowdown:
         break;
     }
     return ColorRole::slow;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/network/events.h"
+#include "engine/exchange/interventions/events.h"
 #include "engine/report/blocks.h"
 
 #include <chrono>
@@ -35,12 +35,13 @@ TextArgument protocolLabel(const std::string& protocol);
 TextArgument classLabel(const std::string& name, bool isBuiltIn);
 
 /// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
-LocalizedText faultLabel(const Fault& fault, const Scenario& scenario);
-/// Says what happens when \p fault begins or ends, with its values but without its targets: "Slowed to 1/4 of …".
-LocalizedText describeFault(const Fault& fault, Event::Phase phase);
-/// Names the workers, the link or the sides of the partition that \p fault affects.
-LocalizedText faultTargets(const Fault& fault, const Scenario& scenario);
-ColorRole colorRoleOf(FaultKind kind);
+LocalizedText faultLabel(const Intervention& intervention, const Scenario& scenario);
+/// Says what happens when \p intervention begins or ends, with its values but without its targets: "Slowed to 1/4 of
+/// …".
+LocalizedText describeIntervention(const Intervention& intervention, Event::Phase phase);
+/// Names the workers, the link or the sides of the partition that \p intervention affects.
+LocalizedText interventionTargets(const Intervention& intervention, const Scenario& scenario);
+ColorRole colorRoleOf(InterventionKind kind);
 
 /// Returns the translatable name of the scenario's clock.
 std::string clockName(const Scenario& scenario);

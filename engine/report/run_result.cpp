@@ -15,6 +15,7 @@
 #include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
+#include <cassert>
 #include <iterator>
 #include <utility>
 
@@ -375,6 +376,7 @@ Table classTable(std::vector<ClassScore> classes, bool isBuiltIn, std::size_t ma
 
 Summary summarySoFar(const RunFiles& files)
 {
+    assert(!files.records.empty());
     const Scenario& scenario = files.scenario;
     Summary soFar;
     soFar.outcome = RunState::running;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "engine/core/text/format.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/curves.h"
 #include "engine/report/dash_pattern.h"
@@ -24,19 +24,20 @@ constexpr std::size_t kMaxKeyMetrics = 3;
 std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
 {
     const ProtocolInfo* protocol = findProtocol(run.scenario.protocol.id);
-    ActiveFaults faults(run.scenario, protocol != nullptr && protocol->hasServer);
+    ActiveInterventions interventions(run.scenario, protocol != nullptr && protocol->hasServer);
     OutageTracker outages(run.scenario);
     for (const Event& event : run.events) {
-        faults.replay(event);
+        interventions.replay(event);
         outages.update(event);
     }
     std::vector<FaultSpan> spans;
-    for (const FaultInstance& each : outages.combinedWith(faults)) {
-        const Fault& fault = each.fault;
+    for (const InterventionInstance& each : outages.combinedWith(interventions)) {
+        const Intervention& intervention = each.intervention;
         const double endS = std::min(each.endedS, run.records.back().metrics.timeS);
         // A changed setting of the protocol is no failure.
-        if (endS > fault.atS && faultKindInfo(fault.kind).target != FaultTarget::protocol) {
-            spans.push_back({faultLabel(fault, run.scenario), colorRoleOf(fault.kind), fault.atS, endS});
+        if (endS > intervention.atS && interventionKindInfo(intervention.kind).target != InterventionTarget::protocol) {
+            spans.push_back(
+                {faultLabel(intervention, run.scenario), colorRoleOf(intervention.kind), intervention.atS, endS});
         }
     }
     return spans;

@@ -138,19 +138,21 @@ Table faultsTable(const ReproductionInfo& reproduction)
                             {{GOSSIP_TEXT("Workers"), {}}},
                             {{GOSSIP_TEXT("Duration [s]"), {}}, true}},
                 .rows = {}};
-    std::vector<Fault> faults = scenario.faults;
+    std::vector<Intervention> interventions = scenario.interventions;
     if (const std::optional<double> endS = reproduction.stoppedAtS) {
-        std::erase_if(faults, [endS](const Fault& fault) { return fault.atS > *endS; });
+        std::erase_if(interventions, [endS](const Intervention& intervention) { return intervention.atS > *endS; });
     }
-    std::ranges::stable_sort(faults, {}, &Fault::atS);
-    if (faults.size() > kMaxRows) {
-        table.note = {GOSSIP_TEXT("The first %1 of %2."), {std::to_string(kMaxRows), formatCount(faults.size())}};
-        faults.resize(kMaxRows);
+    std::ranges::stable_sort(interventions, {}, &Intervention::atS);
+    if (interventions.size() > kMaxRows) {
+        table.note = {GOSSIP_TEXT("The first %1 of %2."),
+                      {std::to_string(kMaxRows), formatCount(interventions.size())}};
+        interventions.resize(kMaxRows);
     }
-    for (const Fault& fault : faults) {
+    for (const Intervention& intervention : interventions) {
         table.rows.push_back(
-            {{verbatim(formatSeconds(fault.atS)), describeFault(fault, Event::Phase::begins),
-              faultTargets(fault, scenario), verbatim(fault.forS ? formatSeconds(*fault.forS) : "–")}});
+            {{verbatim(formatSeconds(intervention.atS)), describeIntervention(intervention, Event::Phase::begins),
+              interventionTargets(intervention, scenario),
+              verbatim(intervention.forS ? formatSeconds(*intervention.forS) : "–")}});
     }
     return table;
 }
@@ -248,7 +250,7 @@ LocalizedText describeDataLimits(const LimitationsInput& input)
 bool ranWithoutFaults(const LimitationsInput& input)
 {
     if (input.run == nullptr) {
-        return input.scenario.faults.empty();
+        return input.scenario.interventions.empty();
     }
     // If a file of the run was damaged, its faults may just be missing from the record.
     return input.run->faultSpans.empty() && input.run->files.readWarnings.empty();
@@ -268,8 +270,8 @@ Section settingsSection(const ReproductionInfo& reproduction)
 {
     Section section{{GOSSIP_TEXT("Setup"), {}}, {}};
     section.blocks.emplace_back(settingsTable(reproduction));
-    if (Table faults = faultsTable(reproduction); !faults.rows.empty()) {
-        section.blocks.emplace_back(std::move(faults));
+    if (Table interventions = faultsTable(reproduction); !interventions.rows.empty()) {
+        section.blocks.emplace_back(std::move(interventions));
     }
     if (Table environment = environmentTable(reproduction); !environment.rows.empty()) {
         section.blocks.emplace_back(std::move(environment));

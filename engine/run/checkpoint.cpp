@@ -214,8 +214,8 @@ Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
         wanted.workers.stepMs = saved.workers.stepMs;
     }
     const Result<Scenario> ofFolder = readFolderScenario(m_folder);
-    if (ofFolder && ofFolder->faults == wanted.faults) {
-        wanted.faults = saved.faults;
+    if (ofFolder && ofFolder->interventions == wanted.interventions) {
+        wanted.interventions = saved.interventions;
     }
     return wanted;
 }

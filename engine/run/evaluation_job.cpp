@@ -4,6 +4,7 @@
 #include "engine/core/platform/system_info.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace gossip {
 
@@ -14,6 +15,7 @@ EvaluationJob::EvaluationJob(std::shared_ptr<const nn::Net> net, std::shared_ptr
 
 std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& options)
 {
+    assert(m_next.load() == 0);
     const Dataset& data = m_data->dataset->modelInputs();
     const LabeledSamples& split = options.onValidation ? data.validation : data.test;
     std::span<const std::uint32_t> order = options.onValidation ? m_data->validationOrder : m_data->testOrder;

@@ -7,6 +7,7 @@
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/remote_snapshot.h"
 
+#include <cassert>
 #include <cmath>
 #include <numeric>
 #include <span>
@@ -85,6 +86,8 @@ std::string nameOfIsland(const std::vector<int>& island, const Scenario& scenari
 
 void measureConsensus(const std::vector<int>& workers, const std::vector<FlatArray>& models, Record& record)
 {
+    assert(!models.empty());
+    assert(models.size() == workers.size());
     std::vector<std::size_t> all(workers.size());
     std::iota(all.begin(), all.end(), std::size_t{0});
     const FlatArray mean = metrics::averageModels(models, all);

@@ -9,6 +9,7 @@
 #include "engine/run/record_metrics.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <utility>
 
@@ -233,6 +234,7 @@ void Recorder::takeFinalRecord(double nowS, const std::optional<FlatArray>& outp
 
 void Recorder::resume(const std::vector<Record>& past)
 {
+    assert(!past.empty());
     m_lastRecord = past.back();
     m_lastRecordS = past.back().metrics.timeS;
     for (const Record& record : past) {

@@ -124,17 +124,17 @@ void Run::setPace(double timesRealTime)
     m_engine->scheduler().setPace(timesRealTime);
 }
 
-void Run::post(const Fault& command)
+void Run::post(const Intervention& command)
 {
-    const auto faults = m_engine->scheduler().group().activeFaults();
-    if (const std::optional<Fault> fitted = faults->restrictedToExistingReplicas(command)) {
+    const auto interventions = m_engine->scheduler().group().activeInterventions();
+    if (const std::optional<Intervention> fitted = interventions->restrictedToExistingReplicas(command)) {
         submit(*fitted);
     }
 }
 
-void Run::endFaults(const std::vector<std::uint64_t>& faultIds)
+void Run::endInterventions(const std::vector<std::uint64_t>& interventionIds)
 {
-    submit(EndFaults{faultIds});
+    submit(EndInterventions{interventionIds});
 }
 
 void Run::keepEvaluating(int worker)

@@ -3,7 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
 #include "engine/run/metrics/run_status.h"
@@ -143,10 +143,10 @@ public:
     void setSingleStepping(bool isOn);
     /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
     /// A fault that concerns only replicas that this run does not have is dropped silently.
-    void post(const Fault& command);
+    void post(const Intervention& command);
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
     /// already ended are ignored.
-    void endFaults(const std::vector<std::uint64_t>& faultIds);
+    void endInterventions(const std::vector<std::uint64_t>& interventionIds);
     /// From now on, tests the model of \p worker at every evaluation and at the end, so that its WorkerRow has scores
     /// while it is alive. If an evaluation would have left it out, it enters no mean and no minimum. Does not block.
     /// It has no effect for a worker that the run does not have, or on several PCs, where 64 workers are tested anyway.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/workers/command.h"
+#include "engine/run/workers/intervention_command.h"
 
 #include <cstdint>
 #include <variant>
@@ -12,6 +12,6 @@ namespace gossip {
 enum class FlowCommand : std::uint8_t { pause, resume, stop, reached };
 
 /// Anything that can be asked of a run while it executes.
-using RunCommand = std::variant<Command, FlowCommand>;
+using RunCommand = std::variant<InterventionCommand, FlowCommand>;
 
 }  // namespace gossip

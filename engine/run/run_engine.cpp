@@ -144,9 +144,9 @@ Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
     }
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(m_setup.scenario, m_options));
     GOSSIP_TRY(m_folder->resume(checkpoint.marks(), document));
-    const auto addToFaultHistory = [this](const Event& event) { m_faultHistory.add(event); };
-    GOSSIP_TRY_ASSIGN(RunFiles past, readRunFolder(folder, addToFaultHistory));
-    GOSSIP_TRY(writeManualFaults());
+    const auto addToInterventionHistory = [this](const Event& event) { m_interventionHistory.add(event); };
+    GOSSIP_TRY_ASSIGN(RunFiles past, readRunFolder(folder, addToInterventionHistory));
+    GOSSIP_TRY(writeManualInterventions());
     if (!past.records.empty()) {
         m_recorder.resume(past.records);
     }
@@ -251,21 +251,21 @@ Result<void> RunEngine::writeEvents()
     Result<void> written;
     for (const Event& event : events) {
         written = m_folder->append(event);
-        m_faultHistory.add(event);
+        m_interventionHistory.add(event);
     }
     GOSSIP_TRY(written);
-    return writeManualFaults();
+    return writeManualInterventions();
 }
 
 /// Adds the faults that the user has injected or ended to scenario.json, so that the file still reproduces this run.
-Result<void> RunEngine::writeManualFaults()
+Result<void> RunEngine::writeManualInterventions()
 {
-    if (m_writtenManualChanges == m_faultHistory.manualChanges()) {
+    if (m_writtenManualChanges == m_interventionHistory.manualChanges()) {
         return {};
     }
-    m_writtenManualChanges = m_faultHistory.manualChanges();
+    m_writtenManualChanges = m_interventionHistory.manualChanges();
     Scenario repeated = m_setup.scenario;
-    repeated.faults = m_faultHistory.schedule();
+    repeated.interventions = m_interventionHistory.schedule();
     const Result<ScenarioDocument> document = folderDocument(repeated, m_options);
     if (!document) {  // A program can post faults that no scenario can express. That is no reason to end its run.
         return {};
@@ -364,7 +364,7 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.wallSeconds = m_checkpointer.wallSeconds();
     history.evaluationCpuSeconds = m_recorder.evaluationCpuSeconds();
 
-    const auto faults = m_group.activeFaults();
+    const auto interventions = m_group.activeInterventions();
     history.workers = m_group.workers();
     for (const std::vector<int>& island : m_group.islands()) {
         history.largestIsland = std::max(history.largestIsland, int(island.size()));
@@ -372,8 +372,9 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.divergedWorkers = m_models.countDivergedWorkers();
     history.hasOutputModelDiverged =
         history.end == EndReason::diverged || m_models.hasOutputModelDiverged(history.final.metrics, ending.models);
-    history.wasAttacked = std::ranges::any_of(
-        faults->all(), [](const FaultInstance& each) { return each.fault.kind == FaultKind::corrupt; });
+    history.wasAttacked = std::ranges::any_of(interventions->all(), [](const InterventionInstance& each) {
+        return each.intervention.kind == InterventionKind::corrupt;
+    });
     history.needsAveraging = !m_group.isLocalOnlyTraining() && !m_group.server();
     addCommunicationTo(history);
     return ending;
@@ -381,7 +382,7 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
 
 void RunEngine::addCommunicationTo(History& history) const
 {
-    history.network = m_group.activeFaults()->network();
+    history.network = m_group.activeInterventions()->network();
     history.exchanges = m_group.network().exchanges();
     history.bytesByReplica = m_group.network().bytesByReplica();
     history.busySByReplica = m_group.network().busyByReplica(history.final.metrics.timeS);
@@ -485,11 +486,12 @@ void RunEngine::apply(const RunCommand& command, std::optional<double> atS)
         applyFlow(*flow);
         return;
     }
-    const auto& posted = std::get<Command>(command);
-    const Fault* fault = std::get_if<Fault>(&posted);
-    if (fault == nullptr) {
+    const auto& posted = std::get<InterventionCommand>(command);
+    const Intervention* intervention = std::get_if<Intervention>(&posted);
+    if (intervention == nullptr) {
         m_scheduler->post({posted, atS});
-    } else if (const std::optional<Fault> fitted = m_group.activeFaults()->restrictedToExistingReplicas(*fault)) {
+    } else if (const std::optional<Intervention> fitted =
+                   m_group.activeInterventions()->restrictedToExistingReplicas(*intervention)) {
         m_scheduler->post({*fitted, atS});
     }
 }

@@ -4,7 +4,7 @@
 #include "engine/core/mutex.h"
 #include "engine/run/checkpoint.h"
 #include "engine/run/clocks/scheduler.h"
-#include "engine/run/metrics/fault_history.h"
+#include "engine/run/metrics/intervention_history.h"
 #include "engine/run/recorder.h"
 #include "engine/run/run.h"
 #include "engine/run/run_command.h"
@@ -70,7 +70,7 @@ public:
 
     // --- Any thread may call the rest. Run describes the members of the same names. ---
 
-    /// \param atS  See PostedCommand::atS.
+    /// \param atS  See PostedInterventionCommand::atS.
     void apply(const RunCommand& command, std::optional<double> atS = {});
     /// Makes the run count as stopped, and its final evaluation brief, even if it is already ending by itself.
     void markAsStopped() { m_stopRequested = true; }
@@ -113,13 +113,13 @@ private:
     /// Stores the error of \p written in m_failure, which ends the run, unless there has been an earlier one.
     void keepFirstFailure(const Result<void>& written);
     Result<void> writeEvents();
-    Result<void> writeManualFaults();
+    Result<void> writeManualInterventions();
     Result<void> writeResults(const RunEnding& ending);
 
     const RunOptions m_options;
     const RunSetup m_setup;
     std::unique_ptr<RunFolder> m_folder;
-    FaultHistory m_faultHistory{m_setup.scenario};
+    InterventionHistory m_interventionHistory{m_setup.scenario};
     int m_writtenManualChanges = 0;  // How many of the user's changes scenario.json contains.
     UpdateQueue m_updates;
     LostWeightLedger m_ledger;

@@ -21,7 +21,7 @@ namespace gossip {
 namespace {
 
 /// Fails if \p parameters is empty, as those of a replica in another process are.
-Result<FlatArray> unlessRemote(FlatArray parameters)
+Result<FlatArray> requireModelOnThisPc(FlatArray parameters)
 {
     if (parameters.empty()) {
         return error(GOSSIP_TEXT("That model is on another PC, and was not sent here."));
@@ -144,7 +144,7 @@ Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
     if (choice.worker < 0) {
         return outputParameters();
     }
-    return unlessRemote(averageOf({choice.worker}));
+    return requireModelOnThisPc(averageOf({choice.worker}));
 }
 
 Result<FlatArray> RunModels::bestParameters() const
@@ -176,7 +176,7 @@ Result<FlatArray> RunModels::outputParameters() const
     } else if (!workers.empty()) {
         model = isAlone ? averageOf({workers.front()}) : averageOf(workers);
     }
-    return unlessRemote(std::move(model));
+    return requireModelOnThisPc(std::move(model));
 }
 
 FlatArray RunModels::averageOf(const std::vector<int>& workers) const

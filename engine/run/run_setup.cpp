@@ -8,7 +8,7 @@
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/augment.h"
@@ -319,13 +319,14 @@ Result<void> checkScheduleFitsRun(const ScheduleSpec& schedule, double runEpochs
     return {};
 }
 
-/// Returns those of \p faults that have a target in the scenario \p running.
-std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)
+/// Returns those of \p interventions that have a target in the scenario \p running.
+std::vector<Intervention> applicableInterventions(const std::vector<Intervention>& interventions,
+                                                  const Scenario& running)
 {
-    const ActiveFaults noFaults(running, findProtocol(running.protocol.id)->hasServer);
-    std::vector<Fault> fitted;
-    for (const Fault& fault : faults) {
-        if (auto kept = noFaults.restrictedToExistingReplicas(fault)) {
+    const ActiveInterventions noFaults(running, findProtocol(running.protocol.id)->hasServer);
+    std::vector<Intervention> fitted;
+    for (const Intervention& intervention : interventions) {
+        if (auto kept = noFaults.restrictedToExistingReplicas(intervention)) {
             fitted.push_back(std::move(*kept));
         }
     }
@@ -400,7 +401,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     setup.effective = setup.scenario;
     adaptToProtocol(setup.effective);
     const Scenario& running = setup.effective;
-    setup.effective.faults = applicableFaults(setup.scenario.faults, running);
+    setup.effective.interventions = applicableInterventions(setup.scenario.interventions, running);
     if (dataset && dataset->withoutPooling.valid() && isLocalOnly(setup.scenario)) {
         dataset = dataset->withoutPooling.get();
     }

@@ -5,6 +5,7 @@
 #include "engine/learning/scores/inspection.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -55,6 +56,7 @@ const ScoredModel* FinalModels::exported() const
 
 std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vector<std::string>& classNames)
 {
+    assert(models.exported() != nullptr);
     std::vector<ClassScore> scores = classScores(models.exported()->test.confusion, classNames);
     for (std::size_t k = 0; k < scores.size(); ++k) {
         std::uint64_t correct = 0;

@@ -55,7 +55,7 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
         return std::nullopt;
     }
     std::ranges::copy(differingSettings(tuned->scenario(), scenario), std::back_inserter(settings));
-    if (scenario.faults != tuned->scenario().faults) {
+    if (scenario.interventions != tuned->scenario().interventions) {
         settings.push_back(faultsSetting(scenario));
     }
     const Result<ScenarioDocument> repeated = ScenarioDocument::parse(json, settings, folder);

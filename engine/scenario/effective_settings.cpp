@@ -3,8 +3,8 @@
 
 #include "engine/core/json/value_format.h"
 #include "engine/core/spec/data_path.h"
-#include "engine/core/spec/fault_kinds.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/core/spec/intervention_kinds.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/fields.h"
@@ -44,28 +44,30 @@ std::vector<const Key*> changedKeys(const Scenario& scenario)
     return changed;
 }
 
-/// Returns the reason why \p fault cannot change a run of \p scenario, or null if it can.
-const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
+/// Returns the reason why \p intervention cannot change a run of \p scenario, or null if it can.
+const char* whyInterventionIsUnused(const Intervention& intervention, const Scenario& scenario)
 {
     const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
-    const FaultTarget target = faultKindInfo(fault.kind).target;
-    if (scenario.stop.seconds > 0.0 && fault.atS > scenario.stop.seconds) {
+    const InterventionTarget target = interventionKindInfo(intervention.kind).target;
+    if (scenario.stop.seconds > 0.0 && intervention.atS > scenario.stop.seconds) {
         return GOSSIP_TEXT("The run ends before this fault begins.");
     }
-    if (target == FaultTarget::protocol && !initialExchangeProbability(scenario.protocol)) {
+    if (target == InterventionTarget::protocol && !initialExchangeProbability(scenario.protocol)) {
         return GOSSIP_TEXT("This protocol has no gossip probability.");
     }
-    const bool flipsLabels = fault.kind == FaultKind::corrupt && fault.mode == CorruptMode::labelFlip;
+    const bool flipsLabels =
+        intervention.kind == InterventionKind::corrupt && intervention.mode == CorruptMode::labelFlip;
     if (flipsLabels && scenario.workload != Workload::training) {
         return GOSSIP_TEXT("Nothing is trained in this workload.");
     }
-    const bool actsOnMessages = !flipsLabels && (target != FaultTarget::workers || fault.kind == FaultKind::corrupt);
+    const bool actsOnMessages =
+        !flipsLabels && (target != InterventionTarget::workers || intervention.kind == InterventionKind::corrupt);
     if (actsOnMessages && !protocol.exchanges) {
         return GOSSIP_TEXT("This protocol sends no messages.");
     }
     Scenario running = scenario;
     adaptToProtocol(running);
-    if (!ActiveFaults(running, protocol.hasServer).restrictedToExistingReplicas(fault)) {
+    if (!ActiveInterventions(running, protocol.hasServer).restrictedToExistingReplicas(intervention)) {
         return isCentralized(scenario.protocol) ? GOSSIP_TEXT("Centralized training has one worker with all the data.")
                                                 : GOSSIP_TEXT("This protocol has no server.");
     }
@@ -124,18 +126,20 @@ std::vector<UnusedSetting> unusedSettings(const Scenario& scenario)
             unused.push_back({.path = key->info.path, .reason = unmet->reason, .isKept = key->isKeptIn(scenario)});
         }
     }
-    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
-        if (const char* reason = whyFaultIsUnused(scenario.faults[i], scenario)) {
+    for (std::size_t i = 0; i < scenario.interventions.size(); ++i) {
+        if (const char* reason = whyInterventionIsUnused(scenario.interventions[i], scenario)) {
             unused.push_back({.path = pathTo("faults", i), .reason = {reason, {}}, .isKept = true});
         }
     }
     return unused;
 }
 
-Scenario withoutUnusedFaults(const Scenario& scenario)
+Scenario withoutUnusedInterventions(const Scenario& scenario)
 {
     Scenario trimmed = scenario;
-    std::erase_if(trimmed.faults, [&](const Fault& fault) { return whyFaultIsUnused(fault, scenario) != nullptr; });
+    std::erase_if(trimmed.interventions, [&](const Intervention& intervention) {
+        return whyInterventionIsUnused(intervention, scenario) != nullptr;
+    });
     return trimmed;
 }
 

@@ -33,7 +33,7 @@ struct UnusedSetting {
 std::vector<UnusedSetting> unusedSettings(const Scenario& scenario);
 
 /// Returns \p scenario without the faults that cannot change its run.
-Scenario withoutUnusedFaults(const Scenario& scenario);
+Scenario withoutUnusedInterventions(const Scenario& scenario);
 
 /// Returns the paths of the keys that differ from their defaults, within the sections or keys \p paths.
 std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths);

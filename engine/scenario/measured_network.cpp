@@ -40,10 +40,10 @@ void addStretchedTimes(Settings& settings, const Scenario& scenario, double fact
     }
     Scenario stretched = scenario;
     const auto stretch = [factor](double& seconds) { seconds = std::round(factor * seconds * 1e6) / 1e6; };
-    for (Fault& fault : stretched.faults) {
-        stretch(fault.atS);
-        if (fault.forS) {
-            stretch(*fault.forS);
+    for (Intervention& intervention : stretched.interventions) {
+        stretch(intervention.atS);
+        if (intervention.forS) {
+            stretch(*intervention.forS);
         }
     }
     for (TopologyChange& change : stretched.topologyChanges) {

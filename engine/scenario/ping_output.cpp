@@ -87,8 +87,8 @@ std::optional<PingSummary::Counts> countsOf(double sent, double received, double
 {
     constexpr double kMaxPings = 1e9;
     const bool areWhole = sent == std::floor(sent) && received == std::floor(received);
-    const bool arePossible = areWhole && sent >= 1.0 && sent <= kMaxPings && received <= sent;
-    if (!arePossible || !(std::abs(100.0 * (sent - received) / sent - percent) <= 1.0)) {
+    const bool areValidTestCounts = areWhole && sent >= 1.0 && sent <= kMaxPings && received <= sent;
+    if (!areValidTestCounts || !(std::abs(100.0 * (sent - received) / sent - percent) <= 1.0)) {
         return std::nullopt;
     }
     return PingSummary::Counts{.sent = int(sent), .lost = int(sent - received)};

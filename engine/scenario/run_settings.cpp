@@ -86,7 +86,7 @@ RunPace paceOf(const Scenario& scenario)
 
 RunSettings settingsInEffect(const Scenario& scenario)
 {
-    const Scenario used = withoutUnusedFaults(scenario);
+    const Scenario used = withoutUnusedInterventions(scenario);
     RunSettings settings;
     for (const FieldInfo& field : editableFields(used)) {
         if (!isLeftOutOfRunSettings(field.path) && hasEffect(used, field.path)) {

@@ -457,10 +457,10 @@ Result<ScenarioDocument> ScenarioDocument::withValuesOf(const Scenario& wanted) 
     return ScenarioDocument(checked);
 }
 
-Result<ScenarioDocument> ScenarioDocument::withFaults(std::vector<Fault> faults) const
+Result<ScenarioDocument> ScenarioDocument::withFaults(std::vector<Intervention> interventions) const
 {
     Scenario changed = m_scenario;
-    changed.faults = std::move(faults);
+    changed.interventions = std::move(interventions);
     return withValuesOf(changed);
 }
 

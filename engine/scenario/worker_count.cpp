@@ -51,11 +51,11 @@ void shiftWorkerNumbers(Scenario& scenario, int first, int change)
         labelNoise[shifted(worker)] = share;
     }
     scenario.dataset.labelNoiseByWorker = std::move(labelNoise);
-    for (Fault& fault : scenario.faults) {
-        shiftAll(fault.workers);
-        std::ranges::for_each(fault.groups, shiftAll);
-        fault.from = shifted(fault.from);
-        fault.to = shifted(fault.to);
+    for (Intervention& intervention : scenario.interventions) {
+        shiftAll(intervention.workers);
+        std::ranges::for_each(intervention.groups, shiftAll);
+        intervention.from = shifted(intervention.from);
+        intervention.to = shifted(intervention.to);
     }
 }
 
@@ -132,7 +132,7 @@ void separateSites(Scenario& scenario, int holder)
 }
 
 /// Returns the number of workers on the same side of \p partition as \p worker, out of \p count.
-int sideSize(const Fault& partition, int worker, int count)
+int sideSize(const Intervention& partition, int worker, int count)
 {
     int unlisted = count;
     for (const std::vector<int>& side : partition.groups) {
@@ -149,11 +149,11 @@ bool isSingledOut(const Scenario& scenario, int worker)
 {
     const std::vector<double>& speeds = scenario.workers.speed;
     const bool hasOwnSpeed = !speeds.empty() && std::ranges::count(speeds, speeds[std::size_t(worker)]) == 1;
-    const auto namesWorker = [worker](const Fault& fault) {
-        return contains(fault.workers, worker) || fault.from == worker || fault.to == worker;
+    const auto namesWorker = [worker](const Intervention& intervention) {
+        return contains(intervention.workers, worker) || intervention.from == worker || intervention.to == worker;
     };
     return hasOwnSpeed || scenario.dataset.labelNoiseByWorker.contains(worker) ||
-           std::ranges::any_of(scenario.faults, namesWorker);
+           std::ranges::any_of(scenario.interventions, namesWorker);
 }
 
 /// Returns a sort key that is larger for a worker whose removal changes the scenario less. In this order, it matters
@@ -172,8 +172,8 @@ auto dispensability(const Scenario& scenario, int worker, int count)
         }
     }
     int smallestSide = count;
-    for (const Fault& fault : scenario.faults) {
-        smallestSide = std::min(smallestSide, sideSize(fault, worker, count));
+    for (const Intervention& intervention : scenario.interventions) {
+        smallestSide = std::min(smallestSide, sideSize(intervention, worker, count));
     }
     const int furtherSites = std::max(0, heldSites - 1);
     return std::tuple(!isLastOfSite, !isSingledOut(scenario, worker), -furtherSites, siteSize, smallestSide);
@@ -227,17 +227,18 @@ void removeWorker(Scenario& scenario, int removed)
         std::erase(members, removed);
     }
     // A fault goes with its only worker, because an empty list can mean all workers.
-    std::erase_if(scenario.faults, [removed](const Fault& fault) {
+    std::erase_if(scenario.interventions, [removed](const Intervention& intervention) {
         const std::vector<int> alone{removed};
-        const bool isOnlySide = fault.groups.size() == 1 && fault.groups.front() == alone;
-        return fault.workers == alone || isOnlySide || fault.from == removed || fault.to == removed;
+        const bool isOnlySide = intervention.groups.size() == 1 && intervention.groups.front() == alone;
+        return intervention.workers == alone || isOnlySide || intervention.from == removed ||
+               intervention.to == removed;
     });
-    for (Fault& fault : scenario.faults) {
-        std::erase(fault.workers, removed);
-        for (std::vector<int>& side : fault.groups) {
+    for (Intervention& intervention : scenario.interventions) {
+        std::erase(intervention.workers, removed);
+        for (std::vector<int>& side : intervention.groups) {
             std::erase(side, removed);
         }
-        std::erase(fault.groups, std::vector<int>());
+        std::erase(intervention.groups, std::vector<int>());
     }
     shiftWorkerNumbers(scenario, removed + 1, -1);
 }

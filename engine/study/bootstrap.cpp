@@ -5,6 +5,7 @@
 #include "engine/learning/scores/detection.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <map>
 #include <optional>
@@ -465,6 +466,7 @@ double thresholdFor(double rate, const std::vector<double>& goodScores)
 SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const SiteOutputs& outputs,
                                      std::uint64_t seed)
 {
+    assert(site < study.data.sites.size());
     const StudyData& data = study.data;
     if (!data.hasThreshold(site)) {
         return {};

@@ -7,6 +7,7 @@
 #include "engine/study/study_fold.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace gossip::study {
 
@@ -64,6 +65,7 @@ Scenario Sites::trainingScenario(const Study& study, Training training, std::siz
 
 Result<TrainedArm> Sites::trainHere(const Study& study, Training training, std::size_t site) const
 {
+    assert(training.fold >= 0);
     if (m_folds.gaussians() && !m_folds.gaussians()->prepare(training.arm, training.fold, m_options.shouldContinue)) {
         return stoppedError();
     }

@@ -37,7 +37,7 @@ Result<void> checkIsFitForStudy(const Scenario& scenario)
         return error(GOSSIP_TEXT("protocol.id: a study compares gossip with training alone and centrally, so it needs "
                                  "a gossip protocol that exchanges models, such as gosgd-rr."));
     }
-    if (!scenario.faults.empty()) {
+    if (!scenario.interventions.empty()) {
         return error(GOSSIP_TEXT("faults: a study trains without faults. Remove them, or use a run or a comparison."));
     }
     if (scenario.network.modelMb > 0.0) {

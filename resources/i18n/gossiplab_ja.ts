@@ -441,16 +441,20 @@
         <translation>%1、%5の後、過検出率%4で不良%3件のうち%2件を見逃します。</translation>
     </message>
     <message>
-        <source>%1 and %2 swap their models, and each takes %3.</source>
-        <translation>%1と%2がモデルを交換し、どちらも%3にします。</translation>
+        <source>%1 moves toward the mean of its %2 neighbors, which is %3: %4</source>
+        <translation>%1は、隣の%2台の平均（%3）に近づきます：%4</translation>
     </message>
     <message>
-        <source>%1 and %2 swap their values. %1 takes %3, and %2 goes from %4 to %5. The sum stays.</source>
-        <translation>%1と%2が値を交換します。%1は%3、%2は%4から%5になり、合計は変わりません。</translation>
+        <source>%1 and %2 average their models: %3</source>
+        <translation>%1と%2がモデルを平均します：%3</translation>
     </message>
     <message>
-        <source>%2 pushes to %1, and gives it half of its weight. Only %1 averages, by their weights: %3</source>
-        <translation>%2が%1へ、重みの半分と一緒にプッシュします。%1だけが重み付きで平均します：%3</translation>
+        <source>%1 and %2 average. %1 takes %3, and %2 goes from %4 to %5. The sum stays.</source>
+        <translation>%1と%2が平均をとります。%1は%3、%2は%4から%5になり、合計は変わりません。</translation>
+    </message>
+    <message>
+        <source>%2 pushes to %1 with half of its weight. That makes up %4 of the receiver’s new weight, so it takes %3</source>
+        <translation>%2が%1へ、重みの半分と一緒にプッシュします。これは受信側の新しい重みの%4にあたるため、%3</translation>
     </message>
 </context>
 <context>
@@ -8799,10 +8803,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>2台で平均をとるには、相手の返信を待つ必要があります。プッシュなら返信は不要です。送信側は数を送るだけで、受信側だけが平均をとります。送信側、受信側の順にクリックして、合計を見てください。今度も真の平均になるでしょうか。</translation>
     </message>
     <message>
-        <source>Now each worker also has a weight, which says how much its number counts. A push carries the number and half of the sender’s weight. The receiver averages by weight, and adds that weight to its own. Push a few times, and watch weight × number, the area of each bar.</source>
-        <translation>今度は各PCが重みも持ちます。重みは、その数をどれだけ重く数えるかを表します。プッシュでは、数と一緒に重みの半分を渡します。受信側は重み付きで平均し、その重みを自分に加えます。何回かプッシュして、重み × 数（棒の面積）を見てください。</translation>
-    </message>
-    <message>
         <source>In a real network, no one chooses the pairs. At each tick of the clock, every worker decides by chance whether to push, and to whom. The gossip probability says how often it does. Click Start, and move the slider.</source>
         <translation>実際のネットワークには、相手を決める係もいません。時刻が1つ進むたびに、各PCはプッシュするかどうかと、その相手をランダムに決めます。プッシュする割合がゴシップ確率です。「開始」を押して、スライダーを動かしてください。</translation>
     </message>
@@ -8889,6 +8889,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>In weight × number, %1, so the weighted sum stays %2.</source>
         <translation>重み × 数で見ると、%1ため、重み付きの合計は%2のままです。</translation>
+    </message>
+    <message>
+        <source>Weights repair the push. A weight says how much a number counts, and a push carries half of the sender’s. The receiver adds up weight × number of both, divides by the two weights together, and keeps them. Push D to A, and watch weight × number, the area of each bar.</source>
+        <translation>このずれは重みで防げます。重みはその数をどれだけ重く数えるかを表し、プッシュでは重みの半分を渡します。受信側は、両方の重み × 数を足して重みの和で割り、その重みを引き継ぎます。DからAへプッシュして、重み × 数（棒の面積）を見てください。</translation>
     </message>
 </context>
 <context>
@@ -10660,6 +10664,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>Start the changed rule to check it.</source>
         <translation>変更したルールを採点するには、実行してください。</translation>
     </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::LessonsPage</name>
@@ -10769,10 +10777,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>コンセンサス距離のうち最も減りにくい成分が、1ステップごとに縮む割合です。</translation>
     </message>
     <message>
-        <source>Spectral gap 1 − |λ₂| = %1</source>
-        <translation>スペクトルギャップ 1 − |λ₂| = %1</translation>
-    </message>
-    <message>
         <source>This link stays: without it the graph is disconnected, its spectral gap is 0, and the workers never agree. Add another link first.</source>
         <translation>この回線は外せません。外すとグラフが分断されてスペクトルギャップが0になり、各PCの値が一致しなくなります。先に別の回線を追加してください。</translation>
     </message>
@@ -10819,6 +10823,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Each uses a running average of the models it has seen.</source>
         <translation>各PCは、見てきたモデルの移動平均を使います。</translation>
+    </message>
+    <message>
+        <source>Spectral gap γ = %1</source>
+        <translation>スペクトルギャップ γ = %1</translation>
     </message>
 </context>
 <context>
@@ -12093,6 +12101,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Scheduled for the next run: %1. All settings can remove that.</source>
         <translation>次の実行には、予定された障害があります：%1。「すべての設定」で削除できます。</translation>
+    </message>
+    <message>
+        <source>%1 (Others have changed at the same instant.)</source>
+        <translation>%1（同じ瞬間に、ほかのPCも変化しています）</translation>
     </message>
 </context>
 <context>

@@ -159,6 +159,12 @@ class Architecture(unittest.TestCase):
         counts = collections.Counter(file.parent for file in files(PRODUCT + ("tests",), "*.h", "*.cpp"))
         self.assertEqual({str(folder): count for folder, count in counts.items() if count > MAX_FILES_PER_FOLDER}, {})
 
+    def test_a_check_has_one_condition(self):
+        """With several, a failure would not tell which. This finds those that are not nested in brackets."""
+        joined = re.compile(r"QVERIFY2?\((?:[^()?|;]|\([^();]*\))*&&(?:[^()?|;]|\([^();]*\))*\);")
+        self.assertRegex("QVERIFY(a() && b);", joined)
+        self.assertEqual([str(file) for file in files(("tests",), "*.h", "*.cpp") if joined.search(file.read_text())], [])
+
     def test_every_source_names_the_license(self):
         sources = files(PRODUCT + ("tests",), "*.h", "*.cpp", "*.cmake", "*.sh", "*.py", "CMakeLists.txt")
         self.assertEqual([str(file) for file in sources if file not in EXPORTED_CODE and LICENSE not in file.read_text()[:200]], [])

@@ -67,17 +67,21 @@ void runToTheEnd(MainWindow& window)
     waitUntil([&] { return !ended.isEmpty(); });
 }
 
+/// Makes the first experiment of the README.
 void captureLab(MainWindow& window)
 {
     window.setPage(MainWindow::Page::lab);
+    runToTheEnd(window);
+    window.lab().settings().setField("protocol.probability", "0.1");
+    runToTheEnd(window);
+    window.lab().settings().setField("workers.count", "6");
     user::click(window, RunBar::tr("Start"));
     waitForRunTime(window.lab(), 24.0);
     user::click(window, LabControls::tr("Disconnect"));
     waitForRunTime(window.lab(), 30.0);
     user::click(window, LabControls::tr("Restore all"));
-    waitForRunTime(window.lab(), 37.0);
-    capture(window, QStringLiteral("lab"));
     waitUntil([&] { return !window.lab().control().isActive(); });
+    capture(window, QStringLiteral("lab"));
 }
 
 void captureComparison(MainWindow& window)

@@ -56,8 +56,8 @@ try {
     }
     test::SerialRig rig(scenario);
     runRounds(rig);
-    rig.serial.applyCommand(test::faultOf(FaultKind::crash, {1}));
-    rig.serial.applyCommand(test::faultOf(FaultKind::rejoin, {1}));
+    rig.serial.applyCommand(test::faultOf(InterventionKind::crash, {1}));
+    rig.serial.applyCommand(test::faultOf(InterventionKind::rejoin, {1}));
     const std::string saved = toBytes(rig.serial);
     runRounds(rig);
     for (const Event& event : rig.listener.events) {

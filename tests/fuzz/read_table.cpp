@@ -13,15 +13,16 @@ std::vector<QByteArray> fuzz::seeds()
 {
     QByteArray csv = "Teil,Länge [mm],Gewicht,\"Ort, Halle\",Klasse\r\n";
     for (int row = 0; row < 12; ++row) {
+        const char* const place = row % 3 == 0 ? ",Süd" : ",\"Nord \"\"1\"\"\"";
         csv += QByteArray::number(row * 7 % 60) + ",\"" + QByteArray::number(row * row % 17) + ",5\"," +
-               QByteArray::number(row % 11) + (row % 3 == 0 ? ",Süd" : ",\"Nord \"\"1\"\"\"") +
-               (row % 2 == 0 ? ",gut\r\n" : ",schlecht\r\n");
+               QByteArray::number(row % 11) + place + (row % 2 == 0 ? ",gut\r\n" : ",schlecht\r\n");
     }
     QByteArray series = "time,site,part id,x,split,class\n";
     for (int row = 0; row < 60; ++row) {
-        series += "2026/3/2 10:" + QByteArray::number(row) + (row % 3 == 0 ? ",A,P" : ",B,P") +
-                  QByteArray::number(row / 2) + ',' + QByteArray::number(row * (100 - row)) +
-                  (row < 40 ? ",train" : ",test") + (row / 8 % 2 == 0 ? ",ok\n" : ",ng\n");
+        const char* const site = row % 3 == 0 ? ",A,P" : ",B,P";
+        const char* const split = row < 40 ? ",train" : ",test";
+        series += "2026/3/2 10:" + QByteArray::number(row) + site + QByteArray::number(row / 2) + ',' +
+                  QByteArray::number(row * (100 - row)) + split + (row / 8 % 2 == 0 ? ",ok\n" : ",ng\n");
     }
     return {csv, series, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\nTotal\t5\t\n",
             "a;\x95\x5C;c\n1,152;-9999;x\n470;2;y\n"};

@@ -157,7 +157,8 @@ void TestCompareJourneys::theUsersOwnDataGetARecommendation()
     ImportSession& import = window().sessions().yourData.importSession();
     QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), kPatienceMs);
     // The training is shortened, which a user would not need to do.
-    QVERIFY(import.choose("model.id", "\"softmax\"") && import.choose("stop.steps", "100"));
+    QVERIFY(import.choose("model.id", "\"softmax\""));
+    QVERIFY(import.choose("stop.steps", "100"));
     click("Start the study");
     click("Watch it train");
     checkReplayMatchesStudy();

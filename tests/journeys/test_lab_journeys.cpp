@@ -171,7 +171,8 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     waitForEnd();
     const std::vector<LabRunPtr> race = lab().history().shownRuns();
     const std::array curves{curvesIn(race[0]->folder), curvesIn(race[1]->folder)};
-    QVERIFY(race[0]->wasChangedByHand() && curves[0].size() > 20);
+    QVERIFY(race[0]->wasChangedByHand());
+    QVERIFY(curves[0].size() > 20);
 
     const QString comparison = repeatInCompare();
     QCOMPARE(curvesIn(comparison + "/runs/gosgd-" + QString::number(seed)), curves[0]);
@@ -197,7 +198,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
         const auto listsFaults = [&](const report::Block& block) {
             const auto* table = std::get_if<report::Table>(&block);
             return table != nullptr && table->title.str() == "Faults and changes" &&
-                   table->rows.size() == race[side]->repeatedScenario().faults.size();
+                   table->rows.size() == race[side]->repeatedScenario().interventions.size();
         };
         QVERIFY(std::ranges::any_of(report, listsFaults));
         QString command = QString::fromStdString(std::get<report::Paragraph>(report.back()).sentences.front().str());
@@ -220,15 +221,15 @@ void TestLabJourneys::compareUsesNewSettingsInsteadOfTheLastRun()
     click(window(), "Start");
     click(window(), "Crash");
     QTest::keyClick(&slider("Gossip probability"), Qt::Key_Right);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().history().selected()->repeatedScenario().faults.size(), std::size_t(2),
+    QTRY_COMPARE_WITH_TIMEOUT(lab().history().selected()->repeatedScenario().interventions.size(), std::size_t(2),
                               kPatienceMs);
     click(window(), "Stop");
     waitForEnd();
-    QCOMPARE(lab().shownSetup().document->scenario().faults.size(), std::size_t(2));
+    QCOMPARE(lab().shownSetup().document->scenario().interventions.size(), std::size_t(2));
     QCOMPARE(initialExchangeProbability(lab().shownSetup().document->scenario().protocol), 0.2);
 
     QTest::keyClick(&slider("Gossip probability"), Qt::Key_Right);
-    QVERIFY(lab().shownSetup().document->scenario().faults.empty());
+    QVERIFY(lab().shownSetup().document->scenario().interventions.empty());
     QCOMPARE(initialExchangeProbability(lab().shownSetup().document->scenario().protocol), 0.22);
 }
 
@@ -282,7 +283,8 @@ void TestLabJourneys::aMistypedNumberKeepsTheSheetOpen()
     for (const QString mistake : {"0,005", "E-4"}) {
         type("Learning rate", mistake);
         click(*sheet, "Close");
-        QVERIFY(sheet->isVisible() && user::visibleText(*sheet).contains("you entered " + mistake));
+        QVERIFY(sheet->isVisible());
+        QVERIFY(user::visibleText(*sheet).contains("you entered " + mistake));
         QCOMPARE(lab().settings().scenario().training.learningRate, 0.4);
     }
     type("Learning rate", "0.005");

@@ -236,7 +236,7 @@ private Q_SLOTS:
 
     void dataBringTheirRecipeAndKeepTheExperiment()
     {
-        Fault crash;
+        Intervention crash;
         crash.atS = 3.0;
         crash.workers = {1};
         LabSettings& settings = m_rig->lab().settings();
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QCOMPARE(after.network.latencyMs, 2000.0);
         QCOMPARE(after.network.packetLoss, 0.1);
         QCOMPARE(after.network.bandwidthMbps, before.network.bandwidthMbps);
-        QCOMPARE(after.faults, before.faults);
+        QCOMPARE(after.interventions, before.interventions);
         QCOMPARE(settings.rivalProtocol(), std::string("isolated"));
     }
 

@@ -194,7 +194,8 @@ void TestStudyJourney::changeTheSettings()
     click("Change…");
     user::choose(window(), "False alarms", QStringLiteral("10 %"));
     click("Close");
-    QVERIFY(import().choose("model.id", "\"softmax\"") && import().choose("stop.steps", "100"));
+    QVERIFY(import().choose("model.id", "\"softmax\""));
+    QVERIFY(import().choose("stop.steps", "100"));
 }
 
 void TestStudyJourney::startTheStudy(const QString& name)
@@ -310,7 +311,8 @@ void TestStudyJourney::theUninterruptedJourneyUsesAllThatTheUserDid()
     const QString counts = "Labels changed: 1. Left out: 2. New images confirmed: 11.";
     QCOMPARE(m_record["last study: step 1"], counts);
     QVERIFY2(m_record["last study: page"].contains(counts), qPrintable(m_record["last study: page"]));
-    QVERIFY(study().hasResults() && study().study()->repeat);
+    QVERIFY(study().hasResults());
+    QVERIFY(study().study()->repeat);
     QCOMPARE(study().study()->falseAlarmRate, 0.1);
     QCOMPARE(study().study()->prices.missPrice, 7.0);
 }
@@ -346,13 +348,17 @@ void TestStudyJourney::earlierWorkCanBeSetAside()
         showData();
     };
     restart();
-    QVERIFY(shows("Your earlier settings") && shows("are applied."));
+    QVERIFY(shows("Your earlier settings"));
+    QVERIFY(shows("are applied."));
     click("Ignore the corrections");
     restart();
-    QVERIFY(shows("are ignored.") && import().scenario().dataset.import->corrections.empty());
+    QVERIFY(shows("are ignored."));
+    QVERIFY(import().scenario().dataset.import->corrections.empty());
     click("Use the proposed settings");
     restart();
-    QVERIFY(!shows("Your earlier settings") && shows("Are these folders sites?") && shows("are applied."));
+    QVERIFY(!shows("Your earlier settings"));
+    QVERIFY(shows("Are these folders sites?"));
+    QVERIFY(shows("are applied."));
 
     dropFiles(window(), {m_folder.filePath("parts/A")});
     waitForData();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 
 #include <cstdint>
 #include <memory>
@@ -10,9 +10,9 @@
 
 namespace gossip::test {
 
-inline Fault faultOf(FaultKind kind, std::vector<int> workers = {}, double factor = 1.0)
+inline Intervention faultOf(InterventionKind kind, std::vector<int> workers = {}, double factor = 1.0)
 {
-    Fault fault;
+    Intervention fault;
     fault.kind = kind;
     fault.workers = std::move(workers);
     fault.factor = factor;
@@ -20,35 +20,35 @@ inline Fault faultOf(FaultKind kind, std::vector<int> workers = {}, double facto
 }
 
 /// Returns the faults that are active after the given ones have been applied in order.
-inline std::shared_ptr<const ActiveFaults> activeFaultsOf(const NetworkSpec& network, int workers,
-                                                          const std::vector<Fault>& faults)
+inline std::shared_ptr<const ActiveInterventions> activeInterventionsOf(const NetworkSpec& network, int workers,
+                                                                        const std::vector<Intervention>& faults)
 {
-    auto all = std::make_shared<ActiveFaults>(network, workers, false);
-    for (const Fault& fault : faults) {
+    auto all = std::make_shared<ActiveInterventions>(network, workers, false);
+    for (const Intervention& fault : faults) {
         all->apply(fault, 0.0);
     }
     return all;
 }
 
-inline std::vector<std::uint64_t> activeIdsOf(const ActiveFaults& faults)
+inline std::vector<std::uint64_t> activeIdsOf(const ActiveInterventions& faults)
 {
     std::vector<std::uint64_t> ids;
-    for (const FaultInstance& each : faults.active()) {
+    for (const InterventionInstance& each : faults.active()) {
         ids.push_back(each.id);
     }
     return ids;
 }
 
 /// Returns the commands that end all faults of a cluster and restart every crashed node.
-inline std::vector<Fault> recoveryFaults(int workers, bool server)
+inline std::vector<Intervention> recoveryFaults(int workers, bool server)
 {
-    Fault good = faultOf(FaultKind::network);
+    Intervention good = faultOf(InterventionKind::network);
     good.latencyMs = good.jitterMs = good.bandwidthMbps = good.packetLoss = good.loss = 0.0;
-    Fault rejoinAll = faultOf(FaultKind::rejoin);
+    Intervention rejoinAll = faultOf(InterventionKind::rejoin);
     for (int worker = server ? kServerReplica : 0; worker < workers; ++worker) {
         rejoinAll.workers.push_back(worker);
     }
-    return {faultOf(FaultKind::heal), good, rejoinAll};
+    return {faultOf(InterventionKind::heal), good, rejoinAll};
 }
 
 }  // namespace gossip::test

@@ -31,9 +31,9 @@ inline Scenario liveScenario(const std::string& protocol)
 }
 
 /// Returns a random fault whose durations and delays are shortened to suit a test in real time.
-inline Fault randomLiveFault(RandomStream& random, bool server)
+inline Intervention randomLiveFault(RandomStream& random, bool server)
 {
-    Fault fault = randomFault(random, true, server);
+    Intervention fault = randomFault(random, true, server);
     if (fault.forS) {
         *fault.forS /= 100.0;
     }
@@ -67,7 +67,7 @@ inline void postRandomFaults(Run& run, RandomStream& random, int faults, bool se
 inline void recoverFromAllFaults(Run& run, bool server)
 {
     for (int time = 0; time < 2; ++time) {
-        for (const Fault& fault : recoveryFaults(kFaultWorkers, server)) {
+        for (const Intervention& fault : recoveryFaults(kFaultWorkers, server)) {
             run.post(fault);
         }
         if (time == 0) {

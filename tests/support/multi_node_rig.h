@@ -100,7 +100,7 @@ public:
             round();
         }
     }
-    void apply(const Fault& fault)
+    void apply(const Intervention& fault)
     {
         for (const auto& part : parts) {
             part->serial.applyCommand(fault);

@@ -107,13 +107,13 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
             }
         }
     }
-    std::vector<Fault> mending = recoveryFaults(kWorkers, rig.group.server().has_value());
-    mending.push_back(faultOf(FaultKind::probability));
+    std::vector<Intervention> mending = recoveryFaults(kWorkers, rig.group.server().has_value());
+    mending.push_back(faultOf(InterventionKind::probability));
     mending.back().probability = 0.5;
     // The faults are ended twice, because the end of a timed fault may bring back an earlier one.
     std::vector<std::uint64_t> stepsBefore;
     for (int part = 0; part < 2; ++part) {
-        for (const Fault& fault : mending) {
+        for (const Intervention& fault : mending) {
             rig.serial.applyCommand(fault);
         }
         for (int round = 0; round < 400; ++round) {

@@ -45,7 +45,7 @@ public:
             }
         }
     }
-    void applyCommand(const Fault& fault)
+    void applyCommand(const Intervention& fault)
     {
         Outbox outbox;
         apply({fault}, m_group, m_nowS, outbox, m_calendarAccess);

@@ -7,8 +7,10 @@
 #include "ui/common/engine_text.h"
 
 #include <QCoreApplication>
+#include <QThread>
 
 #include <atomic>
+#include <cassert>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -86,6 +88,7 @@ BackgroundJob::~BackgroundJob()
 
 void BackgroundJob::start(const Work& work)
 {
+    assert(QThread::currentThread() == thread());
     std::function<void()> task = [mailbox = m_mailbox, own = work]() mutable {
         // Taking the work out releases its captures before the completion is delivered.
         Completion completion = std::exchange(own, {})();
@@ -101,6 +104,7 @@ void BackgroundJob::start(const Work& work)
 
 QString BackgroundJob::startCancelable(const CancelableWork& work)
 {
+    assert(QThread::currentThread() == thread());
     requestStop();
     // This makes a new stop state, which has not been stopped. The earlier tasks keep the old one.
     m_stop = {};
@@ -166,6 +170,7 @@ void BackgroundJob::customEvent(QEvent* event)
 
 void BackgroundJob::receive(const std::function<void()>& callback, bool isCompletion)
 {
+    assert(QThread::currentThread() == thread());
     // Tasks run one after the other, and each delivers its completion last. A callback therefore belongs to a replaced
     // task until the completions of all those have arrived.
     const bool isWanted = m_replaced == 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/fault_text.h"
 
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 
@@ -23,14 +23,14 @@ QString filledFaultText(const char* text, const QStringList& arguments)
 
 }  // namespace
 
-QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
+QString faultText(const gossip::Intervention& fault, const gossip::Scenario& scenario)
 {
-    const gossip::FaultKindInfo& info = gossip::faultKindInfo(fault.kind);
-    const char* text = gossip::faultTextsOf(fault).mark;
-    if (info.takes(gossip::FaultField::probability)) {
+    const gossip::InterventionKindInfo& info = gossip::interventionKindInfo(fault.kind);
+    const char* text = gossip::interventionTextsOf(fault).mark;
+    if (info.takes(gossip::InterventionField::probability)) {
         return filledFaultText(text, {percentText(fault.probability, 0)});
     }
-    if (info.takes(gossip::FaultField::direction) && fault.workers.empty()) {
+    if (info.takes(gossip::InterventionField::direction) && fault.workers.empty()) {
         return filledFaultText(text, {workerText(scenario, fault.from), workerText(scenario, fault.to)});
     }
     if (fault.workers.size() == 1) {

@@ -8,6 +8,6 @@
 namespace gossip::ui {
 
 /// Returns a short translated label of a fault for the timeline, such as "A-2 down".
-QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario);
+QString faultText(const gossip::Intervention& fault, const gossip::Scenario& scenario);
 
 }  // namespace gossip::ui

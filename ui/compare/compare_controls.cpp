@@ -285,8 +285,8 @@ void CompareControls::refresh()
     const ScenarioDocument& document = setup.document ? *setup.document : m_lab.settings().document();
     const Scenario& scenario = document.scenario();
     QStringList origin = {tr("From the Lab: %1").arg(scenarioTitle(scenario)), RunTexts::network(scenario)};
-    if (!scenario.faults.empty()) {
-        origin << tr("Faults and changes: %1").arg(scenario.faults.size());
+    if (!scenario.interventions.empty()) {
+        origin << tr("Faults and changes: %1").arg(scenario.interventions.size());
     }
     m_origin->setText(origin.join(u'\n'));
     m_networkLink->setVisible(!m_lab.lesson().isActive());  // A lesson decides its own network.

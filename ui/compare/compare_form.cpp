@@ -179,7 +179,7 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     if (form.question == Question::whatIf && form.setting.key == compare::kModelSizeKey) {
         GOSSIP_TRY_ASSIGN(const std::string stepTime, modelStepSetting(form.modelStepMs));
         settings.push_back(stepTime);
-    } else if (lab.workload == Workload::training && lab.faults.empty() && lab.stop.targetAccuracy == 0.0) {
+    } else if (lab.workload == Workload::training && lab.interventions.empty() && lab.stop.targetAccuracy == 0.0) {
         // The Lab only times `evaluation.goal`. As `stop.target_accuracy`, the same value also ends each run.
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }

@@ -214,7 +214,7 @@ bool ComparePage::hasLabMovedOn() const
     }
     const Scenario& present = document->scenario();
     const Scenario& compared = m_shown->plan.scenario.scenario();
-    return present.name != compared.name || present.faults != compared.faults ||
+    return present.name != compared.name || present.interventions != compared.interventions ||
            RunTexts::network(present) != RunTexts::network(compared);
 }
 
@@ -280,8 +280,8 @@ QString ComparePage::conditionsOf(const ComparisonResult& result) const
         namedElsewhere.insert(namedElsewhere.end(), result.plan.keys.begin(), result.plan.keys.end());
         conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
     }
-    if (!scenario.faults.empty()) {
-        conditions << tr("Faults and changes: %1").arg(scenario.faults.size());
+    if (!scenario.interventions.empty()) {
+        conditions << tr("Faults and changes: %1").arg(scenario.interventions.size());
     }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());

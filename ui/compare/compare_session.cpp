@@ -13,8 +13,10 @@
 
 #include <QElapsedTimer>
 #include <QFileInfo>
+#include <QThread>
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 
 namespace gossip::ui {
@@ -72,6 +74,7 @@ CompareSession::CompareSession(DatasetLoader& loader, QObject* parent)
 
 void CompareSession::start(const ScenarioDocument& scenario, const ScenarioDocument& original)
 {
+    assert(QThread::currentThread() == thread());
     Result<ComparisonRequest> request = comparisonRequest(m_form, scenario);
     if (!request) {
         Q_EMIT failed(engineText(request.error()));
@@ -90,6 +93,7 @@ void CompareSession::start(const ScenarioDocument& scenario, const ScenarioDocum
 
 void CompareSession::open(const QString& folder)
 {
+    assert(QThread::currentThread() == thread());
     if (isActive()) {
         Q_EMIT failed(tr("A comparison is running. Stop it before you open another."));
     } else {

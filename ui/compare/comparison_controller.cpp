@@ -6,7 +6,9 @@
 #include "ui/common/session/dataset_loader.h"
 
 #include <QDir>
+#include <QThread>
 
+#include <cassert>
 #include <stop_token>
 #include <utility>
 
@@ -80,6 +82,7 @@ std::optional<ComparisonOutcome> ComparisonController::outcomeSoFar() const
 /// Runs \p work in the background. If the user cancels meanwhile, its completion finds the phase `stopping`.
 void ComparisonController::prepare(const BackgroundJob::CancelableWork& work)
 {
+    assert(QThread::currentThread() == thread());
     setPhase(Phase::preparing);
     if (const QString threadError = m_preparation.startCancelable(work); !threadError.isEmpty()) {
         setPhase(Phase::idle);

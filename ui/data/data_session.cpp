@@ -9,8 +9,10 @@
 #include "ui/common/session/dataset_loader.h"
 
 #include <QFileInfo>
+#include <QThread>
 
 #include <algorithm>
+#include <cassert>
 
 namespace gossip::ui {
 
@@ -56,6 +58,7 @@ DataSession::Step DataSession::lastStep() const
 
 void DataSession::setStep(Step next)
 {
+    assert(QThread::currentThread() == thread());
     if (next < firstStep() && !m_study.isActive()) {
         m_study.close();
     }
@@ -100,19 +103,31 @@ void DataSession::startStudy()
 
 void DataSession::repeatWithCorrections()
 {
+    assert(m_study.study().has_value());
     m_study.repeat(m_study.study()->scenario);
     setStep(Step::result);
 }
 
 void DataSession::repeatInMoreDetail()
 {
+    assert(m_study.study().has_value());
     m_study.repeat(*inMoreDetail(*m_study.study()));
+}
+
+Result<StudyOffer> DataSession::offer() const
+{
+    if (const auto* own = std::get_if<OwnRequest>(&m_request)) {
+        return own->offer;
+    }
+    if (const auto* leaders = std::get_if<LeadersRequest>(&m_request)) {
+        return leaders->offer;
+    }
+    return Error();
 }
 
 void DataSession::forgetOffer()
 {
-    m_confirmedPcs.clear();
-    m_offer = Error();
+    m_request = NoRequest();
     if (m_step == Step::consent) {
         m_step = Step::check;
     }
@@ -162,18 +177,18 @@ void DataSession::followOfferOfLeader()
     const NodeStatus& status = m_pcs.status();
     const bool awaitsAnswer = status.offer && status.approvedFolder.empty() && !m_study.isActiveOnPcs();
     if (!awaitsAnswer) {
-        if (m_offer) {
-            m_offer = Error();
+        if (offer()) {
+            m_request = NoRequest();
             Q_EMIT stepChanged();
         }
         return;
     }
-    if (!m_offer || *m_offer != *status.offer) {
-        m_offer = *status.offer;
+    if (const Result<StudyOffer> shown = offer(); !shown || *shown != *status.offer) {
+        m_request = LeadersRequest{*status.offer};
         Q_EMIT stepChanged();
     }
-    if (m_offer->id != m_shownOffer) {
-        m_shownOffer = m_offer->id;
+    if (status.offer->id != m_shownOffer) {
+        m_shownOffer = status.offer->id;
         setStep(Step::consent);
         Q_EMIT calledByOtherPcs();
     }
@@ -183,27 +198,27 @@ void DataSession::followOfferOfLeader()
 /// the backbone that the offer needs.
 void DataSession::fitOfferAndData()
 {
-    if (!m_confirmedPcs.empty()) {
-        m_offer = makeOffer();
+    if (auto* own = std::get_if<OwnRequest>(&m_request)) {
+        own->offer = makeOffer(own->pcs);
     } else if (shouldSwitchToBackbone()) {
         m_import.setBackbone(kDefaultBackbone);
     }
 }
 
 /// The error is empty while the data are not ready.
-Result<StudyOffer> DataSession::makeOffer()
+Result<StudyOffer> DataSession::makeOffer(const std::vector<std::string>& pcs)
 {
     if (!m_import.isReady()) {
         return Error();
     }
     GOSSIP_TRY_ASSIGN(const StudyRecipe recipe, recipeOf(m_import.scenario()));
-    return m_pcs.node()->makeOffer(m_confirmedPcs, recipe, m_import.falseAlarmRate());
+    return m_pcs.node()->makeOffer(pcs, recipe, m_import.falseAlarmRate());
 }
 
 /// Returns true if the offer that is shown needs a backbone, which the checked data can use but do not use yet.
 bool DataSession::shouldSwitchToBackbone() const
 {
-    const bool isBackboneAskedFor = step() == Step::consent && m_offer && m_offer->needsBackbone();
+    const bool isBackboneAskedFor = step() == Step::consent && offer() && offer()->needsBackbone();
     const bool canChangeData = m_import.isReady() && !m_study.isActive();
     if (!isBackboneAskedFor || !canChangeData || !m_import.requested().model.backbone.empty()) {
         return false;
@@ -213,21 +228,24 @@ bool DataSession::shouldSwitchToBackbone() const
 
 bool DataSession::lacksBackbone() const
 {
-    return m_offer && m_offer->needsBackbone() && !isBackboneInstalled(kDefaultBackbone);
+    return offer() && offer()->needsBackbone() && !isBackboneInstalled(kDefaultBackbone);
 }
 
 void DataSession::askOtherPcs()
 {
-    m_confirmedPcs = m_pcs.status().connectedNames();
+    if (std::vector<std::string> pcs = m_pcs.status().connectedNames(); !pcs.empty()) {
+        m_request = OwnRequest{std::move(pcs)};
+    } else {
+        m_request = NoRequest();
+    }
     setStep(Step::consent);
     Q_EMIT calledByOtherPcs();
 }
 
 void DataSession::takePart(bool sharesLocalModel)
 {
-    const Consent consent{*m_offer, sharesLocalModel};
-    m_offer = Error();
-    m_confirmedPcs.clear();
+    const Consent consent{*offer(), sharesLocalModel};
+    m_request = NoRequest();
     addRecentFile(RecentKind::data, m_import.path());
     m_study.start(m_import.scenario(), consent.offer.falseAlarmRate, consent);
     setStep(Step::result);
@@ -235,12 +253,10 @@ void DataSession::takePart(bool sharesLocalModel)
 
 void DataSession::decline()
 {
-    const bool isOwnOffer = !m_confirmedPcs.empty();
-    m_confirmedPcs.clear();
-    if (m_offer && !isOwnOffer) {
+    if (std::holds_alternative<LeadersRequest>(m_request)) {
         m_pcs.node()->decline();
     }
-    m_offer = Error();
+    m_request = NoRequest();
     setStep(firstStep());
 }
 

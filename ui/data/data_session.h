@@ -7,6 +7,7 @@
 #include "ui/data/study/study_session.h"
 
 #include <QObject>
+#include <variant>
 
 namespace gossip::ui {
 
@@ -48,9 +49,9 @@ public:
     void repeatWithCorrections();  ///< The study's review must have some. It works without the checked data.
 
     /// Returns true while a study on several PCs awaits the consent of this PC's user.
-    [[nodiscard]] bool isAsked() const { return m_offer || !m_confirmedPcs.empty(); }
+    [[nodiscard]] bool isAsked() const { return !std::holds_alternative<NoRequest>(m_request); }
     /// Returns that study. The leader has none until its data are ready, and the error may be empty.
-    [[nodiscard]] const Result<StudyOffer>& offer() const { return m_offer; }
+    [[nodiscard]] Result<StudyOffer> offer() const;
     [[nodiscard]] bool lacksBackbone() const;  ///< True if the offer needs a pretrained model that is not installed.
     void askOtherPcs();                        ///< Confirms the connected PCs, and asks for the leader's own consent.
     void takePart(bool sharesLocalModel);      ///< There must be an offer, and the conditions of startStudy() apply.
@@ -62,13 +63,25 @@ Q_SIGNALS:
     void calledByOtherPcs();  ///< The page now shows a consent or a resumed study, which the user should see.
 
 private:
+    struct NoRequest {};
+    /// This PC leads, and asks its own user before it asks the others.
+    struct OwnRequest {
+        std::vector<std::string> pcs;
+        Result<StudyOffer> offer = Error();
+    };
+    /// The leader asks this PC.
+    struct LeadersRequest {
+        StudyOffer offer;
+    };
+    using Request = std::variant<NoRequest, OwnRequest, LeadersRequest>;
+
     void forgetOffer();
     void followPcs();
     bool noteApproval();
     void reopenApprovedStudy();
     void followOfferOfLeader();
     void fitOfferAndData();
-    Result<StudyOffer> makeOffer();
+    Result<StudyOffer> makeOffer(const std::vector<std::string>& pcs);
     [[nodiscard]] bool shouldSwitchToBackbone() const;
 
     NodeSession& m_pcs;
@@ -77,11 +90,7 @@ private:
     ModelChoice m_model{m_study};
     WatchSession m_watch{m_study};
     Step m_step = Step::check;
-    /// The study that the leader proposes. An empty error means that there is none.
-    Result<StudyOffer> m_offer = Error();
-    /// The PCs that the leader will ask, until its own user has consented. It also tells whose offer m_offer is: this
-    /// PC's own if it has entries, and otherwise one that this PC has received as a member.
-    std::vector<std::string> m_confirmedPcs;
+    Request m_request;
     std::uint64_t m_shownOffer = 0;  ///< The ID of the latest offer shown, so that each is shown only once.
     std::string m_seenApproval;      ///< The latest approved folder, so that a failed study is not resumed forever.
 };

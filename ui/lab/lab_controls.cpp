@@ -73,8 +73,10 @@ bool isAsTheExample(const LabSettings& settings, const ScenarioDocument& example
 /// Returns true if \p run changes the values of the sliders by itself, as a replay or a schedule of faults does.
 bool changesItsOwnSettings(const LabRun& run)
 {
-    const auto setsAllWorkers = [](const Fault& fault) { return isSetting(fault) && fault.workers.empty(); };
-    return run.isReplay || std::ranges::any_of(run.scenario.faults, setsAllWorkers);
+    const auto setsAllWorkers = [](const Intervention& intervention) {
+        return isSetting(intervention) && intervention.workers.empty();
+    };
+    return run.isReplay || std::ranges::any_of(run.scenario.interventions, setsAllWorkers);
 }
 
 }  // namespace

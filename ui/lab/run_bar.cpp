@@ -48,7 +48,7 @@ bool metSameFaults(const LabRun& first, const LabRun& second)
 {
     // Injected faults are repeated for the second run, but real outages cannot be.
     const auto hadOutage = [](const LabRun& run) {
-        return run.faults().size() > run.latest().status.faults->all().size();
+        return run.interventions().size() > run.latest().status.interventions->all().size();
     };
     return !hadOutage(first) && !hadOutage(second) && !second.wasChangedByHand();
 }
@@ -264,7 +264,9 @@ QString RunBar::sentence(const QString& advice) const
         return tr("Training has stopped. Testing and saving the models…");
     case RunPhase::paused:
         if (const Mix* mix = m_lab.shownMix()) {
-            return RunTexts::arithmetic(*mix, m_lab.shownScenario());
+            const QString arithmetic = RunTexts::arithmetic(*mix, m_lab.shownScenario());
+            return m_lab.hasFurtherMixes() ? tr("%1 (Others have changed at the same instant.)").arg(arithmetic)
+                                           : arithmetic;
         }
         return tr("Paused.");
     default:

@@ -2,6 +2,7 @@
 #include "ui/lessons/by_hand_session.h"
 
 #include <QRandomGenerator>
+#include <cassert>
 
 namespace gossip::ui {
 
@@ -56,6 +57,7 @@ void ByHandSession::startAgain()
 
 void ByHandSession::setStartValue(std::size_t worker, double value)
 {
+    assert(worker < m_start.size());
     m_start[worker] = value;
     startAgain();
 }
@@ -86,8 +88,8 @@ void ByHandSession::setDropsNext(bool drops)
 
 void ByHandSession::setPlaying(bool isOn)
 {
-    constexpr int kTickMs = 600;
-    constexpr int kQuickMoveMs = 150;
+    constexpr int kTickMs = 400;
+    constexpr int kQuickMoveMs = 60;
     m_sender.reset();
     m_timer.stop();
     if (isOn && m_gossip.agreedValue()) {

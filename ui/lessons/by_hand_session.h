@@ -61,7 +61,7 @@ private:
     GossipByHand m_gossip{GossipByHand::Rule::average, kUsualStart, 0};
     std::optional<std::size_t> m_sender;
     bool m_dropsNext = false;
-    double m_probability = 0.3;
+    double m_probability = 0.5;
     QTimer m_timer;
 };
 

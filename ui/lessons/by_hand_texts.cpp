@@ -78,9 +78,9 @@ QString ByHandTexts::task() const
             "and only the receiver takes the average. Click a sender and then a receiver, and watch the sum. Do "
             "they still find the true mean?");
     case ByHandStep::weights:
-        return tr("Now each worker also has a weight, which says how much its number counts. A push carries the number "
-                  "and half of the sender’s weight. The receiver averages by weight, and adds that weight to its own. "
-                  "Push a few times, and watch weight × number, the area of each bar.");
+        return tr("Weights repair the push. A weight says how much a number counts, and a push carries half of the "
+                  "sender’s. The receiver adds up weight × number of both, divides by the two weights together, and "
+                  "keeps them. Push D to A, and watch weight × number, the area of each bar.");
     case ByHandStep::chance:
         break;
     }
@@ -172,7 +172,7 @@ QString ByHandTexts::plainAverage(const Move& move) const
 {
     const GossipByHand::Holding& own = move.before[move.to];
     const GossipByHand::Holding& sent = move.before[move.from];
-    return QStringLiteral("(%1 + %2) ÷ 2").arg(number(double(own.value)), operand(double(sent.value))) +
+    return QStringLiteral("(%1 + %2) ÷ 2").arg(number(double(sent.value)), operand(double(own.value))) +
            result(double(move.after[move.to].value), {own, sent});
 }
 

@@ -10,6 +10,8 @@
 #include <QJsonObject>
 #include <QScopedValueRollback>
 #include <QSettings>
+#include <QThread>
+#include <cassert>
 
 namespace gossip::ui {
 
@@ -52,6 +54,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
 
 void LessonSession::begin(const Lesson& lesson)
 {
+    assert(QThread::currentThread() == thread());
     if (!isActive()) {
         m_labBefore = m_lab.settings().state();
     }
@@ -85,6 +88,7 @@ void LessonSession::forgetLesson()
 
 void LessonSession::goToStep(std::size_t index)
 {
+    assert(index < lesson().steps.size());
     const QScopedValueRollback loading(m_isLoadingStep, true);
     m_stepIndex = index;
     m_lab.loadLessonStep(int(index) + 1, lesson().steps);

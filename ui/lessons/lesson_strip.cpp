@@ -3,6 +3,7 @@
 
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
@@ -13,13 +14,13 @@
 #include <QBoxLayout>
 #include <QButtonGroup>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPainter>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QRegularExpression>
 #include <QSlider>
 
+#include <QDialog>
 #include <algorithm>
 #include <map>
 
@@ -42,13 +43,6 @@ protected:
         drawFormula(painter, rect().adjusted(0, 4, 0, 0), accessibleDescription(), kFormulaFontSize);
     }
 };
-
-QStringList setupParagraphs(const Lesson& lesson)
-{
-    QStringList paragraphs = {textInCurrentLanguage(lesson.setup), textInCurrentLanguage(lesson.notation)};
-    paragraphs.removeAll(QString());
-    return paragraphs;
-}
 
 /// Translates the unit of measured times, and keeps each number on the same line as its unit.
 QString withLocalUnits(QString text)
@@ -107,9 +101,12 @@ QLayout* LessonStrip::makeHeadingRow()
     setRole(m_modelAnswer, "link");
     setRole(m_setup, "link");
     connect(m_modelAnswer, &QPushButton::clicked, this,
-            [this] { showNotes(m_modelAnswer->text(), {textInCurrentLanguage(m_session.step().modelAnswer)}); });
-    connect(m_setup, &QPushButton::clicked, this,
-            [this] { showNotes(m_setup->text(), setupParagraphs(m_session.lesson())); });
+            [this] { showNotes(m_modelAnswer->text(), textInCurrentLanguage(m_session.step().modelAnswer)); });
+    connect(m_setup, &QPushButton::clicked, this, [this] {
+        const Lesson& lesson = m_session.lesson();
+        showNotes(m_setup->text(), textInCurrentLanguage(lesson.setup), textInCurrentLanguage(lesson.formula),
+                  textInCurrentLanguage(lesson.notation));
+    });
     connect(m_back, &QPushButton::clicked, this, [this] { goToStep(m_session.stepIndex() - 1); });
     connect(m_next, &QPushButton::clicked, this, [this] { goToStep(m_session.stepIndex() + 1); });
     connect(leave, &QPushButton::clicked, &m_session, &LessonSession::end);
@@ -160,15 +157,34 @@ void LessonStrip::goToStep(std::size_t index)
     m_session.goToStep(index);
 }
 
-/// The box is not modal, so that the student can use the formula while setting up a run.
-void LessonStrip::showNotes(const QString& title, const QStringList& paragraphs)
+/// The dialog is not modal, so that the student can use the formula while setting up a run.
+void LessonStrip::showNotes(const QString& title, const QString& text, const QString& formula, const QString& notation)
 {
-    const QString text = withLocalUnits(paragraphs.join(QStringLiteral("\n\n")));
-    auto* box = new QMessageBox(QMessageBox::NoIcon, title, text, QMessageBox::Close, this);
-    box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setModal(false);
-    box->show();
+    constexpr Px kNotesWidth(760);
+    auto* dialog = new QDialog(this);
+    dialog->setWindowTitle(title);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* column = new QVBoxLayout(dialog);
+    const auto addParagraph = [column](const QString& paragraph) {
+        if (!paragraph.isEmpty()) {
+            column->addWidget(makePlainLabel(withLocalUnits(paragraph)));
+        }
+    };
+    addParagraph(text);
+    if (!formula.isEmpty()) {
+        auto* view = new FormulaView;
+        view->setAccessibleName(tr("Formula"));
+        view->setAccessibleDescription(formula);
+        view->setFixedHeight(kFormulaHeight.rounded());
+        column->addWidget(view);
+    }
+    addParagraph(notation);
+    auto* close = new QPushButton(tr("Close"));
+    column->addWidget(close, 0, Qt::AlignRight);
+    connect(close, &QPushButton::clicked, dialog, &QDialog::close);
+    connect(&m_session, &LessonSession::begun, dialog, &QDialog::close);
+    dialog->resize(kNotesWidth.rounded(), dialog->heightForWidth(kNotesWidth.rounded()));
+    dialog->show();
 }
 
 void LessonStrip::refresh()
@@ -257,7 +273,9 @@ void LessonStrip::refreshButtons()
     // An exercise may be homework, so only the answer key has its answer.
     const bool hasModelAnswer = !textInCurrentLanguage(step.modelAnswer).isEmpty();
     m_modelAnswer->setVisible(hasResult && hasModelAnswer && !step.isExercise());
-    m_setup->setVisible(!setupParagraphs(m_session.lesson()).isEmpty());
+    const Lesson& lesson = m_session.lesson();
+    m_setup->setVisible(!textInCurrentLanguage(lesson.setup).isEmpty() ||
+                        !textInCurrentLanguage(lesson.notation).isEmpty());
     m_back->setEnabled(m_session.stepIndex() > 0);
     m_next->setEnabled(m_session.stepIndex() + 1 < steps.size());
 }

@@ -29,7 +29,8 @@ private:
     QLayout* makeHeadingRow();
     QLayout* makeAnswerRow();
     void goToStep(std::size_t index);
-    void showNotes(const QString& title, const QStringList& paragraphs);
+    void showNotes(const QString& title, const QString& text, const QString& formula = {},
+                   const QString& notation = {});
     void refresh();
     void refreshTexts();
     void refreshFormula();

@@ -67,13 +67,13 @@ zeromq() {
     cp external/wepoll/license.txt $prefix/licenses/wepoll.txt
 }
 
-# Only the distribution functions are needed, which are a fifth of the library.
+# Only the distribution functions and the eigenvalues are needed, with what they build on.
 gsl() {
     local part
     autoreconf --install
     ./configure --host=x86_64-w64-mingw32 CC=$target-gcc AR=$target-ar RANLIB=$target-ranlib CFLAGS=-O1 \
         --disable-{shared,dependency-tracking}
-    for part in gsl err sys complex poly specfunc rng randist cdf; do
+    for part in gsl err sys complex poly specfunc rng randist cdf block vector matrix permutation cblas blas linalg eigen; do
         make -C $part
     done
     $target-ar qcs $prefix/lib/libgsl.a ./*/*.o

@@ -168,7 +168,7 @@ Result<void> compare::planFirstRound(ComparisonPlan& plan)
 
 bool compare::endsRunsEarly(const ComparisonPlan& plan)
 {
-    const bool hasFaults = !plan.firstScenario.faults.empty() || std::ranges::count(plan.keys, "faults") > 0;
+    const bool hasFaults = !plan.firstScenario.interventions.empty() || std::ranges::count(plan.keys, "faults") > 0;
     const auto hasBudget = [](const Variant& variant) { return variant.trafficBudget > 0.0; };
     return plan.searches && !hasFaults && std::ranges::none_of(plan.variants, hasBudget);
 }

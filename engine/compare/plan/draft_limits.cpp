@@ -18,7 +18,7 @@ namespace {
 bool hasFaults(const PlanDraft& draft)
 {
     const auto setsFaults = [](const VariantDraft& variant) { return variant.settings.contains("faults"); };
-    return !draft.common().faults.empty() || std::ranges::any_of(draft.variants, setsFaults);
+    return !draft.common().interventions.empty() || std::ranges::any_of(draft.variants, setsFaults);
 }
 
 /// Returns what endsRunsEarly() will return for the plan.

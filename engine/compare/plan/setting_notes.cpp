@@ -38,18 +38,19 @@ void addToValueGroup(std::vector<ValueGroup>& groups, const std::string& json, c
     }
 }
 
-/// Returns true if \p fault gives all workers a new value of \p key.
-bool setsKey(const Fault& fault, const std::string& key)
+/// Returns true if \p intervention gives all workers a new value of \p key.
+bool setsKey(const Intervention& intervention, const std::string& key)
 {
-    if (!isSetting(fault) || !fault.workers.empty()) {
+    if (!isSetting(intervention) || !intervention.workers.empty()) {
         return false;
     }
-    const std::map<std::string, bool> isSet{{scenario::kProbabilityKey, fault.kind == FaultKind::probability},
-                                            {"network.latency_ms", fault.latencyMs.has_value()},
-                                            {"network.jitter_ms", fault.jitterMs.has_value()},
-                                            {"network.bandwidth_mbps", fault.bandwidthMbps.has_value()},
-                                            {"network.packet_loss", fault.packetLoss.has_value()},
-                                            {"network.loss", fault.loss.has_value()}};
+    const std::map<std::string, bool> isSet{
+        {scenario::kProbabilityKey, intervention.kind == InterventionKind::probability},
+        {"network.latency_ms", intervention.latencyMs.has_value()},
+        {"network.jitter_ms", intervention.jitterMs.has_value()},
+        {"network.bandwidth_mbps", intervention.bandwidthMbps.has_value()},
+        {"network.packet_loss", intervention.packetLoss.has_value()},
+        {"network.loss", intervention.loss.has_value()}};
     return isSet.contains(key) && isSet.at(key);
 }
 
@@ -121,9 +122,9 @@ std::vector<LocalizedText> replacedByFaultNotes(const Scenario& scenario, const 
     std::vector<LocalizedText> notes;
     for (const std::string& key : variedKeys) {
         std::optional<double> firstS;
-        for (const Fault& fault : scenario.faults) {
-            if (setsKey(fault, key)) {
-                firstS = std::min(fault.atS, firstS.value_or(fault.atS));
+        for (const Intervention& intervention : scenario.interventions) {
+            if (setsKey(intervention, key)) {
+                firstS = std::min(intervention.atS, firstS.value_or(intervention.atS));
             }
         }
         if (firstS) {

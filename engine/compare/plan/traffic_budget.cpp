@@ -40,10 +40,10 @@ Scenario pilotScenario(Scenario pilot, std::size_t parameters)
         // A sparse update of so few values cannot have the real density.
         pilot.network.modelMb *= bytes / expectedTraffic(pilot, kPilotDimension).bytes;
     }
-    const ActiveFaults replicas(pilot, findProtocol(pilot.protocol.id)->hasServer);
-    for (const Fault& fault : std::exchange(pilot.faults, {})) {
-        if (const std::optional<Fault> kept = replicas.restrictedToExistingReplicas(fault)) {
-            pilot.faults.push_back(*kept);
+    const ActiveInterventions replicas(pilot, findProtocol(pilot.protocol.id)->hasServer);
+    for (const Intervention& intervention : std::exchange(pilot.interventions, {})) {
+        if (const std::optional<Intervention> kept = replicas.restrictedToExistingReplicas(intervention)) {
+            pilot.interventions.push_back(*kept);
         }
     }
     return pilot;

@@ -2,6 +2,7 @@
 #include "engine/compare/result/measurement.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <numeric>
 
@@ -113,6 +114,8 @@ Estimate estimateOverSeeds(const MeasurementsBySeed& rates, const std::vector<st
 Difference differenceOverSeeds(const MeasurementsBySeed& first, const MeasurementsBySeed& second,
                                const std::vector<std::uint16_t>& classes)
 {
+    assert(!first.empty());
+    assert(!second.empty());
     Measurement difference = meanMeasurement(first);
     // Subtracting would cancel the weights, but the difference is a mean with the same weights as its two terms.
     const std::vector<double> weights = difference.weights;

@@ -6,6 +6,7 @@
 #include "engine/run/metrics/ranking.h"
 
 #include <algorithm>
+#include <cassert>
 #include <functional>
 #include <numeric>
 #include <utility>
@@ -132,6 +133,7 @@ bool hasTarget(const Scenario& scenario)
 
 Standings standingsOf(const std::vector<SettingRuns>& settings, const Scenario& scenario)
 {
+    assert(!settings.empty());
     const Quality quality = qualityOf(scenario.workload);
     Standings standings;
     std::vector<SettingScore>& scores = standings.scores;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/dataset_spec.h"
-#include "engine/core/spec/fault.h"
+#include "engine/core/spec/intervention.h"
 #include "engine/core/spec/network_spec.h"
 #include "engine/core/spec/protocol_spec.h"
 #include "engine/core/spec/training_spec.h"
@@ -99,7 +99,7 @@ struct Scenario {
     TopologySpec topology;
     std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
     NetworkSpec network;
-    std::vector<Fault> faults;  ///< The fault schedule.
+    std::vector<Intervention> interventions;  ///< The timeline, whose key is `faults`.
     Clock clock = Clock::live;
     NodesSpec nodes;  ///< Used only with the distributed clock.
     StopSpec stop;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cassert>
 #include <cmath>
 #include <cstdint>
 #include <cstring>
@@ -168,6 +169,7 @@ void pack(std::span<const float> values, Compression compression, std::string& b
 
 void unpack(std::string_view bytes, Compression compression, std::span<float> values)
 {
+    assert(bytes.size() == wireBytes(values.size(), compression));
     switch (compression) {
     case Compression::none:
         std::copy(bytes.begin(), bytes.end(), reinterpret_cast<char*>(values.data()));
@@ -183,11 +185,14 @@ void unpack(std::string_view bytes, Compression compression, std::span<float> va
 
 std::size_t topKCount(std::size_t values, double fraction)
 {
+    assert(values >= 1);
     return std::clamp<std::size_t>(ceilWithTolerance(fraction * double(values)), 1, values);
 }
 
 void keepTopK(std::span<float> values, std::size_t kept)
 {
+    assert(kept >= 1);
+    assert(kept <= values.size());
     std::vector<float> magnitudes(values.size());
     std::transform(values.begin(), values.end(), magnitudes.begin(), magnitudeOf);
     const auto last = magnitudes.begin() + std::ptrdiff_t(kept - 1);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/event_format.h"
 
-#include "engine/core/json/fault_detail.h"
+#include "engine/core/json/intervention_detail.h"
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
@@ -20,7 +20,7 @@ namespace {
 constexpr int kReplicaIndexLimit = 1'000'000;
 constexpr std::string_view kServerSubject = "server";
 constexpr std::string_view kNetworkSubject = "network";
-constexpr std::string_view kFaultEndSuffix = "-end";
+constexpr std::string_view kInterventionEndSuffix = "-end";
 
 constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames = {
     {{EventKind::started, "started"},
@@ -59,26 +59,26 @@ std::string joinReplicas(const std::vector<int>& replicas)
     return text;
 }
 
-std::string subjectOf(const Fault& fault)
+std::string subjectOf(const Intervention& intervention)
 {
     // An unset end is kNoReplica, which lies below the server and all workers.
-    const bool namesOneLink = fault.from >= kServerReplica;
+    const bool namesOneLink = intervention.from >= kServerReplica;
     if (namesOneLink) {
-        return replicaText(fault.from) + ">" + replicaText(fault.to);
+        return replicaText(intervention.from) + ">" + replicaText(intervention.to);
     }
-    if (fault.workers.empty()) {
+    if (intervention.workers.empty()) {
         return std::string(kNetworkSubject);
     }
-    return joinReplicas(fault.workers);
+    return joinReplicas(intervention.workers);
 }
 
-Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id)
+Event makeInterventionEvent(const Intervention& intervention, double timeS, Event::Phase phase, std::uint64_t id)
 {
     return {.timeS = timeS,
-            .kind = EventKind::fault,
-            .subject = subjectOf(fault),
-            .detail = formatFaultDetail({fault, id}),
-            .fault = fault,
+            .kind = EventKind::intervention,
+            .subject = subjectOf(intervention),
+            .detail = formatInterventionDetail({intervention, id}),
+            .intervention = intervention,
             .phase = phase,
             .id = id};
 }
@@ -113,23 +113,23 @@ std::string parsePrintedText(const std::string& detail)
 }
 
 /// Returns \p event as a fault event, or nullopt if \p name is not that of a fault event or its detail is malformed.
-std::optional<Event> parseFaultEvent(Event event, std::string_view name)
+std::optional<Event> parseInterventionEvent(Event event, std::string_view name)
 {
-    if (name.ends_with(kFaultEndSuffix)) {
-        name.remove_suffix(kFaultEndSuffix.size());
+    if (name.ends_with(kInterventionEndSuffix)) {
+        name.remove_suffix(kInterventionEndSuffix.size());
         event.phase = Event::Phase::ends;
     }
-    const std::optional<FaultKind> kind = findFaultKind(name);
+    const std::optional<InterventionKind> kind = findInterventionKind(name);
     if (!kind) {
         return std::nullopt;
     }
-    const std::optional<FaultDetail> detail = parseFaultDetail(*kind, event.detail);
+    const std::optional<InterventionDetail> detail = parseInterventionDetail(*kind, event.detail);
     if (!detail) {
         return std::nullopt;
     }
-    event.kind = EventKind::fault;
-    event.fault = detail->fault;
-    event.fault->atS = event.timeS;
+    event.kind = EventKind::intervention;
+    event.intervention = detail->intervention;
+    event.intervention->atS = event.timeS;
     event.id = detail->id;
     return event;
 }
@@ -138,15 +138,15 @@ std::optional<Event> parseFaultEvent(Event event, std::string_view name)
 
 std::string eventKindName(const Event& event)
 {
-    if (!event.fault) {
+    if (!event.intervention) {
         if (event.kind == EventKind::unknown) {
             return event.unknownKind;
         }
         return eventKindName(event.kind);
     }
-    std::string name = faultKindInfo(event.fault->kind).name;
+    std::string name = interventionKindInfo(event.intervention->kind).name;
     if (event.phase == Event::Phase::ends) {
-        name += kFaultEndSuffix;
+        name += kInterventionEndSuffix;
     }
     return name;
 }
@@ -171,16 +171,16 @@ bool isNodeEvent(const Event& event)
     return eventKindName(event).starts_with("pc-");
 }
 
-Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id)
+Event makeInterventionBeginEvent(const Intervention& intervention, double nowS, std::uint64_t id)
 {
-    Event event = makeFaultEvent(fault, nowS, Event::Phase::begins, id);
-    event.fault->atS = nowS;
+    Event event = makeInterventionEvent(intervention, nowS, Event::Phase::begins, id);
+    event.intervention->atS = nowS;
     return event;
 }
 
-Event makeFaultEndEvent(const FaultInstance& fault)
+Event makeInterventionEndEvent(const InterventionInstance& intervention)
 {
-    return makeFaultEvent(fault.fault, fault.endedS, Event::Phase::ends, fault.id);
+    return makeInterventionEvent(intervention.intervention, intervention.endedS, Event::Phase::ends, intervention.id);
 }
 
 Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int> from)
@@ -213,8 +213,8 @@ Event parseEvent(double timeS, const std::string& kind, std::string subject, std
         event.worker = parseEventReplica(event.subject);
         event.text = parsePrintedText(event.detail);
     } else if (event.kind == EventKind::unknown) {
-        if (std::optional<Event> faultEvent = parseFaultEvent(event, kind)) {
-            return *std::move(faultEvent);
+        if (std::optional<Event> interventionEvent = parseInterventionEvent(event, kind)) {
+            return *std::move(interventionEvent);
         }
         event.unknownKind = kind;
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/network/active_faults.h"
-#include "engine/exchange/network/events.h"
+#include "engine/exchange/interventions/active_interventions.h"
+#include "engine/exchange/interventions/events.h"
 
 #include <cstdint>
 #include <optional>
@@ -23,9 +23,9 @@ bool isNodeEvent(const Event& event);
 
 /// Creates the event for a fault that takes effect.
 /// \param id  The id of the active fault that it started, or 0 if it started none.
-Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id);
+Event makeInterventionBeginEvent(const Intervention& intervention, double nowS, std::uint64_t id);
 /// Creates the event for a fault that has expired or was ended by a command.
-Event makeFaultEndEvent(const FaultInstance& fault);
+Event makeInterventionEndEvent(const InterventionInstance& intervention);
 
 /// Creates a worker event of kind `rejoined`, `diverged` or `rejected`.
 /// \param from  The peer involved, if any.

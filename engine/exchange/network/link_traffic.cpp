@@ -3,6 +3,8 @@
 
 #include "engine/exchange/network/tcp_connection.h"
 
+#include <cassert>
+
 namespace gossip {
 
 namespace {
@@ -21,6 +23,7 @@ constexpr double kKeepAlivesPerS = 4.0;
 
 double messageTrafficBytes(double payloadBytes, double packetLoss)
 {
+    assert(packetLoss < 1.0);
     const double firstAttemptBytes = tcpTrafficBytes(payloadBytes + kHeaderBytes) + tcpTrafficBytes(kReceiptBytes);
     return firstAttemptBytes / (1.0 - packetLoss);
 }

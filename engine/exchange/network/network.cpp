@@ -43,7 +43,7 @@ bool isInstant(const NetworkSpec& link)
 }  // namespace
 
 Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
-    : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
+    : m_activeInterventions(std::make_shared<const ActiveInterventions>(base, workers, hasServer)),
       m_serverS(base.serverMs * 1e-3),
       m_connections(workers)
 {
@@ -64,13 +64,13 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
 Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
 {
     const Lock lock(m_mutex);
-    const NetworkSpec link = m_activeFaults->link(from, to);
+    const NetworkSpec link = m_activeInterventions->link(from, to);
     ReplicaLinks& sender = m_replicas[std::size_t(from)];
     const bool isDropped = drawLoss(link, sender.random);
     const double jitterS = drawJitterS(link, sender.random);
 
     // A dropped message is transmitted like any other, but nothing can be transmitted over a cut link.
-    const bool isCut = link.losesEverything() || m_activeFaults->isPartitionedBetween(from, to);
+    const bool isCut = link.losesEverything() || m_activeInterventions->isPartitionedBetween(from, to);
     Departure departure{.lastByteS = nowS + 1e-3 * link.latencyMs};
     if (!isCut) {
         departure = plan(from, to, link, double(bytes), jitterS, nowS);
@@ -128,11 +128,11 @@ Departure Network::plan(int from, int to, const NetworkSpec& link, double bytes,
 double Network::accessS(int replica, const NetworkSpec& link, double bytes) const
 {
     const double linkS = serializationS(link.bandwidthMbps, bytes);
-    if (!m_activeFaults->hasLinkFaults()) {
+    if (!m_activeInterventions->hasLinkFaults()) {
         return linkS;
     }
     // The link from a replica to itself has the faults on all of its links, and none of those on a single one.
-    const double ownMbps = m_activeFaults->link(replica, replica).bandwidthMbps;
+    const double ownMbps = m_activeInterventions->link(replica, replica).bandwidthMbps;
     return std::min(linkS, serializationS(ownMbps, bytes));
 }
 
@@ -153,7 +153,7 @@ double Network::arrive(int from, int to, const Departure& departure)
     }
     // A busy receiver acknowledges late, which is what holds its senders back.
     if (ModeledConnection* connection = m_connections.find(from, to, departure.firstByteS)) {
-        const double acknowledgedS = deliveredS + 1e-3 * m_activeFaults->link(from, to).latencyMs;
+        const double acknowledgedS = deliveredS + 1e-3 * m_activeInterventions->link(from, to).latencyMs;
         connection->window.postpone(departure.lastByteS, acknowledgedS);
         connection->expiryS = std::max(connection->expiryS, acknowledgedS);
     }
@@ -176,7 +176,7 @@ void Network::cancelAfter(double nowS)
 Departure Network::replan(int from, int to, double bytes, double nowS)
 {
     const Lock lock(m_mutex);
-    return plan(from, to, m_activeFaults->link(from, to), bytes, 0.0, nowS);
+    return plan(from, to, m_activeInterventions->link(from, to), bytes, 0.0, nowS);
 }
 
 double Network::retryS(int from, int to, std::size_t bytes) const
@@ -184,7 +184,7 @@ double Network::retryS(int from, int to, std::size_t bytes) const
     // The minimum keeps a link without delay from retrying forever at the same instant.
     constexpr double kMinRetryS = 0.01;
     const Lock lock(m_mutex);
-    const NetworkSpec link = m_activeFaults->link(from, to);
+    const NetworkSpec link = m_activeInterventions->link(from, to);
     const double oneWayS = 1e-3 * link.latencyMs + serializationS(link.bandwidthMbps, double(bytes));
     return std::max(kMinRetryS, 2.0 * oneWayS);
 }
@@ -237,7 +237,7 @@ double Network::uplinkBusyS(int replica, double nowS) const
 bool Network::deliver(int from, int to)
 {
     const Lock lock(m_mutex);
-    if (m_activeFaults->isPartitionedBetween(from, to)) {
+    if (m_activeInterventions->isPartitionedBetween(from, to)) {
         return false;
     }
     ++m_totals.delivered;
@@ -253,7 +253,7 @@ void Network::countLost(int from, int to)
 void Network::countTraffic(int from, int to, std::size_t payloadBytes)
 {
     const Lock lock(m_mutex);
-    const NetworkSpec link = m_activeFaults->link(from, to);
+    const NetworkSpec link = m_activeInterventions->link(from, to);
     // A link may have been cut since the message left.
     const double packetLoss = link.losesEverything() ? 0.0 : link.packetLoss;
     const auto bytes = std::uint64_t(std::llround(messageTrafficBytes(double(payloadBytes), packetLoss)));
@@ -281,16 +281,16 @@ void Network::addLocked(const ExchangeRow& more)
     m_replicas[std::size_t(more.to)].bytes += more.bytes;
 }
 
-void Network::setActiveFaults(std::shared_ptr<const ActiveFaults> active)
+void Network::setActiveInterventions(std::shared_ptr<const ActiveInterventions> active)
 {
     const Lock lock(m_mutex);
-    m_activeFaults = std::move(active);
+    m_activeInterventions = std::move(active);
 }
 
 bool Network::connected(int a, int b) const
 {
     const Lock lock(m_mutex);
-    return !m_activeFaults->isPartitionedBetween(a, b);
+    return !m_activeInterventions->isPartitionedBetween(a, b);
 }
 
 ExchangeRow& Network::row(int from, int to)

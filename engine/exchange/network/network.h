@@ -4,7 +4,7 @@
 #include "engine/core/archive.h"
 #include "engine/core/mutex.h"
 #include "engine/core/philox.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/connection_pool.h"
 #include "engine/exchange/network/link_traffic.h"
 
@@ -79,7 +79,7 @@ public:
 
     /// Sets the faults that apply to links and partitions from now on. Initially only the constructor's base settings
     /// apply.
-    void setActiveFaults(std::shared_ptr<const ActiveFaults> active);
+    void setActiveInterventions(std::shared_ptr<const ActiveInterventions> active);
     [[nodiscard]] bool connected(int a, int b) const;  ///< True unless a partition separates the replicas.
 
     /// The numbers of messages, and the bytes sent, over all links.
@@ -98,7 +98,7 @@ public:
     [[nodiscard]] std::vector<double> busyByReplica(double nowS) const;
 
     /// Saves the state, or loads that of a network with the same worker count and seed. Faults are restored separately
-    /// with setActiveFaults().
+    /// with setActiveInterventions().
     void serialize(Archive& archive);
 
 private:
@@ -125,7 +125,7 @@ private:
     };
 
     mutable Mutex m_mutex;
-    std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_mutex);
+    std::shared_ptr<const ActiveInterventions> m_activeInterventions GOSSIP_GUARDED_BY(m_mutex);
     double m_serverS;                                      ///< The server's handling time per message.
     std::optional<int> m_server;                           ///< The server's replica number, if there is a server.
     SerialResource m_handling GOSSIP_GUARDED_BY(m_mutex);  ///< The server's message processing.

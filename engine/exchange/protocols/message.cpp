@@ -4,6 +4,7 @@
 #include "engine/core/vector_ops.h"
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 #include <vector>
 
@@ -50,6 +51,8 @@ void Message::dropValues()
 
 void Message::merge(const Message& other, MergePolicy policy)
 {
+    assert(hasValues());
+    assert(other.hasValues());
     double share = 1.0;  // The other message's share in the merged step count. A sum takes it over entirely.
     if (policy == MergePolicy::byWeight) {
         share = SumWeight::share(other.weight, weight);

@@ -2,6 +2,7 @@
 #include "engine/exchange/protocols/worker_set.h"
 
 #include <algorithm>
+#include <cassert>
 #include <iterator>
 
 namespace gossip {
@@ -73,6 +74,7 @@ int WorkerSet::indexOf(int worker) const
 
 int WorkerSet::next(int worker) const
 {
+    assert(!m_ranges.empty());
     if (contains(worker) && contains(worker + 1)) {
         return worker + 1;
     }

@@ -4,6 +4,7 @@
 #include "engine/exchange/topology/graphs.h"
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 
 namespace gossip {
@@ -133,6 +134,8 @@ bool Topology::linked(int from, int to) const
 
 std::vector<Topology::Weight> Topology::mixingRow(int worker, std::uint64_t round) const
 {
+    assert(worker >= 0);
+    assert(worker < m_workers);
     const std::size_t ownDegree = out(worker, round).size();
     std::vector<Weight> row{{worker, 1.0 / double(1 + ownDegree)}};
     double others = 0.0;

@@ -2,14 +2,18 @@
 #include "engine/core/philox.h"
 #include "engine/exchange/topology/topology.h"
 
-#include <Eigen/Dense>
+#include <Eigen/Core>
 #include <Eigen/SparseCore>
+#include <gsl/gsl_eigen.h>
+#include <gsl/gsl_errno.h>
 
 #include <algorithm>
 #include <cmath>
 #include <complex>
 #include <functional>
+#include <memory>
 #include <numbers>
+#include <optional>
 #include <utility>
 
 namespace gossip {
@@ -68,25 +72,78 @@ SparseMixingMatrix mixingMatrix(const Topology& topology)
     return matrix;
 }
 
-/// Returns |λₖ| for all eigenvalues of the mixing matrix.
-Eigen::VectorXd eigenvalueModuli(const Topology& topology)
+// GSL finds the eigenvalues, because Eigen's solvers take more than half a minute to compile. Its matrices are
+// row-major.
+using DenseMatrix = Eigen::Matrix<double, Eigen::Dynamic, Eigen::Dynamic, Eigen::RowMajor>;
+using ComplexMatrix = Eigen::Matrix<std::complex<double>, Eigen::Dynamic, Eigen::Dynamic, Eigen::RowMajor>;
+
+/// By default, GSL aborts the program if an iteration does not converge.
+void letGslReturnErrors()
 {
-    const Eigen::MatrixXd matrix(mixingMatrix(topology));
+    [[maybe_unused]] static gsl_error_handler_t* const previous = gsl_set_error_handler_off();
+}
+
+/// Returns |λₖ| for all eigenvalues of the mixing matrix, or nullopt if they do not converge.
+std::optional<Eigen::VectorXd> eigenvalueModuli(const Topology& topology)
+{
+    letGslReturnErrors();
+    DenseMatrix matrix(mixingMatrix(topology));
+    const auto n = std::size_t(matrix.rows());
+    gsl_matrix_view input = gsl_matrix_view_array(matrix.data(), n, n);
     if (topology.isSymmetric()) {
-        const Eigen::SelfAdjointEigenSolver<Eigen::MatrixXd> solver(matrix, Eigen::EigenvaluesOnly);
-        return solver.eigenvalues().cwiseAbs();
+        Eigen::VectorXd values(matrix.rows());
+        gsl_vector_view output = gsl_vector_view_array(values.data(), n);
+        const std::unique_ptr<gsl_eigen_symm_workspace, decltype(&gsl_eigen_symm_free)> workspace(
+            gsl_eigen_symm_alloc(n), gsl_eigen_symm_free);
+        if (!workspace || gsl_eigen_symm(&input.matrix, &output.vector, workspace.get()) != GSL_SUCCESS) {
+            return std::nullopt;
+        }
+        return values.cwiseAbs();
     }
-    const Eigen::EigenSolver<Eigen::MatrixXd> solver(matrix, /*computeEigenvectors=*/false);
-    return solver.eigenvalues().cwiseAbs();
+    Eigen::VectorXcd values(matrix.rows());
+    gsl_vector_complex_view output = gsl_vector_complex_view_array(reinterpret_cast<double*>(values.data()), n);
+    const std::unique_ptr<gsl_eigen_nonsymm_workspace, decltype(&gsl_eigen_nonsymm_free)> workspace(
+        gsl_eigen_nonsymm_alloc(n), gsl_eigen_nonsymm_free);
+    if (!workspace || gsl_eigen_nonsymm(&input.matrix, &output.vector, workspace.get()) != GSL_SUCCESS) {
+        return std::nullopt;
+    }
+    return values.cwiseAbs();
 }
 
 /// Returns 1 minus the second largest modulus of an eigenvalue.
-double gapOfDense(const Topology& topology)
+std::optional<double> gapOfDense(const Topology& topology)
 {
-    const Eigen::VectorXd moduli = eigenvalueModuli(topology);
-    std::vector<double> sorted(moduli.begin(), moduli.end());
+    const std::optional<Eigen::VectorXd> moduli = eigenvalueModuli(topology);
+    if (!moduli) {
+        return std::nullopt;
+    }
+    std::vector<double> sorted(moduli->begin(), moduli->end());
     std::nth_element(sorted.begin(), sorted.begin() + 1, sorted.end(), std::greater<>());
     return 1.0 - sorted[1];
+}
+
+struct Eigenpairs {
+    Eigen::VectorXcd values;
+    ComplexMatrix vectors;  ///< One column of length 1 for each value.
+};
+
+/// Returns nullopt if the iteration does not converge.
+std::optional<Eigenpairs> eigenpairsOf(DenseMatrix matrix)
+{
+    letGslReturnErrors();
+    const auto n = std::size_t(matrix.rows());
+    Eigenpairs pairs{Eigen::VectorXcd(matrix.rows()), ComplexMatrix(matrix.rows(), matrix.rows())};
+    gsl_matrix_view input = gsl_matrix_view_array(matrix.data(), n, n);
+    gsl_vector_complex_view values = gsl_vector_complex_view_array(reinterpret_cast<double*>(pairs.values.data()), n);
+    gsl_matrix_complex_view vectors =
+        gsl_matrix_complex_view_array(reinterpret_cast<double*>(pairs.vectors.data()), n, n);
+    const std::unique_ptr<gsl_eigen_nonsymmv_workspace, decltype(&gsl_eigen_nonsymmv_free)> workspace(
+        gsl_eigen_nonsymmv_alloc(n), gsl_eigen_nonsymmv_free);
+    if (!workspace ||
+        gsl_eigen_nonsymmv(&input.matrix, &values.vector, &vectors.matrix, workspace.get()) != GSL_SUCCESS) {
+        return std::nullopt;
+    }
+    return pairs;
 }
 
 /// Finds a gap by Arnoldi iteration with full orthogonalization.
@@ -111,13 +168,16 @@ SpectralGap smallestGap(const Eigen::VectorXd& start, const Apply& apply, const 
         hessenberg(k, k - 1) = rest;
         const bool isExhausted = rest < kExhaustedNorm;
         if (k == nextCheck || isExhausted) {
-            const Eigen::EigenSolver<Eigen::MatrixXd> solver(hessenberg.topLeftCorner(k, k));
-            const Eigen::VectorXd gaps = gapsOf(solver.eigenvalues());
+            const std::optional<Eigenpairs> pairs = eigenpairsOf(hessenberg.topLeftCorner(k, k));
+            if (!pairs) {
+                return {.gap = found.gap, .converged = false};
+            }
+            const Eigen::VectorXd gaps = gapsOf(pairs->values);
             Eigen::Index slowestMode = 0;
             found.gap = gaps.minCoeff(&slowestMode);
             // For an eigenpair (θ, y) of the Hessenberg matrix and v = basis · y, ‖A v − θ v‖ is `rest` times the
             // magnitude of the last entry of y.
-            const double residual = rest * std::abs(solver.eigenvectors()(k - 1, slowestMode));
+            const double residual = rest * std::abs(pairs->vectors(k - 1, slowestMode));
             found.converged = residual <= kTolerance * found.gap;
             if (found.converged || isExhausted) {
                 break;
@@ -252,7 +312,9 @@ SpectralGap spectralGap(const Topology& topology)
         return {.gap = gapOfCirculant(topology)};
     }
     if (topology.workers() <= kMaxDenseWorkers) {
-        return {.gap = gapOfDense(topology)};
+        if (const std::optional<double> gap = gapOfDense(topology)) {
+            return {.gap = *gap};
+        }
     }
     return gapByIteration(topology);
 }

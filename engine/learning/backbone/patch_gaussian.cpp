@@ -9,6 +9,7 @@
 #include <Eigen/Cholesky>
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <numeric>
 
@@ -90,6 +91,7 @@ void PatchMoments::add(const PatchFeatures& image)
 
 void PatchMoments::add(const PatchMoments& other)
 {
+    assert(other.m_sums.size() == m_sums.size());
     m_images += other.m_images;
     std::ranges::transform(m_sums, other.m_sums, m_sums.begin(), std::plus());
     std::ranges::transform(m_products, other.m_products, m_products.begin(), std::plus());
@@ -97,6 +99,7 @@ void PatchMoments::add(const PatchMoments& other)
 
 std::vector<float> PatchMoments::mean() const
 {
+    assert(m_images > 0);
     std::vector<float> means = m_shift.mean;
     for (std::size_t i = 0; i < means.size(); ++i) {
         means[i] += float(m_sums[i] / m_images);
@@ -188,6 +191,7 @@ std::vector<float> logDistances(const data::PatchGaussian& gaussian, const Patch
 
 data::HeatScale fitHeatScale(const std::vector<std::vector<float>>& goodImages)
 {
+    assert(!goodImages.empty());
     constexpr double kGoodScore = -1.0;
     constexpr double kLeastSpread = 0.01;
     Eigen::ArrayXd peaks(goodImages.size());

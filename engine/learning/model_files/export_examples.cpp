@@ -9,6 +9,7 @@
 #include "engine/learning/model_files/onnx_writer.h"
 
 #include <array>
+#include <cassert>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -151,6 +152,7 @@ std::string filledExample(std::string text, const ExampleOutputs& outputs)
 
 Result<ExportExamples> exportExamples(const TrainedModel& model)
 {
+    assert(imageFitOf(model).has_value());
     const TestImage image = testImageFor(*imageFitOf(model));
     GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(model));
     const ExampleOutputs outputs = exampleOutputsOf(model, compiled->predict(sampleOfTestImage(image), 0));

@@ -5,6 +5,7 @@
 #include "engine/learning/nn/shapes.h"
 
 #include <algorithm>
+#include <cassert>
 #include <iterator>
 
 namespace gossip {
@@ -115,6 +116,7 @@ data::Standardization TrainedModel::networkScaling() const
 
 void TrainedModel::setNetworkScaling(const data::Standardization& scaling)
 {
+    assert(scaling.mean.size() == scaling.deviation.size());
     if (data::PatchGaussian* own = gaussianOf(*this)) {
         own->scaling = scaling;
     } else if (patches() != nullptr) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/nn/adamw.h"
 
+#include <cassert>
 #include <cmath>
 #include <cstddef>
 
@@ -9,6 +10,9 @@ namespace gossip::nn {
 void adamwUpdate(std::span<float> x, std::span<float> moments, std::span<const float> gradient, float rate,
                  float weightDecay, std::uint64_t step)
 {
+    assert(gradient.size() == x.size());
+    assert(moments.size() == 2 * x.size());
+    assert(step >= 1);
     constexpr double kBeta1 = 0.9;
     constexpr double kBeta2 = 0.999;
     constexpr float kEpsilon = 1e-8F;

@@ -5,6 +5,7 @@
 #include "engine/learning/nn/kernels/simd.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <cstddef>
 #include <numbers>
@@ -43,6 +44,8 @@ GOSSIP_KERNEL void sgdKernel(std::span<float> x, std::span<float> velocity, std:
 void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
                float momentum, float weightDecay, bool nesterov)
 {
+    assert(gradient.size() == x.size());
+    assert(momentum == 0.0F || velocity.size() == x.size());
     vectorized<sgdKernel>()(x, velocity, gradient, rate, momentum, weightDecay, nesterov);
 }
 

@@ -2,6 +2,7 @@
 #include "engine/learning/scores/score_accumulator.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <numeric>
 
@@ -9,6 +10,7 @@ namespace gossip {
 
 void appendSoftmax(std::span<const float> logits, std::vector<float>& to)
 {
+    assert(!logits.empty());
     const double maxLogit = *std::max_element(logits.begin(), logits.end());
     double sum = 0.0;
     for (const float logit : logits) {
@@ -27,6 +29,9 @@ ScoreAccumulator::ScoreAccumulator(int classes)
 
 int ScoreAccumulator::add(std::span<const float> logits, int label)
 {
+    assert(logits.size() == m_count.size());
+    assert(label >= 0);
+    assert(std::size_t(label) < m_count.size());
     const auto best = std::max_element(logits.begin(), logits.end());
     double exponentials = 0.0;
     for (const float logit : logits) {
@@ -45,6 +50,7 @@ int ScoreAccumulator::add(std::span<const float> logits, int label)
 
 void ScoreAccumulator::add(const ScoreAccumulator& other)
 {
+    assert(other.m_count.size() == m_count.size());
     const auto addTo = [](std::vector<std::uint64_t>& counts, const std::vector<std::uint64_t>& more) {
         std::transform(counts.begin(), counts.end(), more.begin(), counts.begin(), std::plus<>());
     };

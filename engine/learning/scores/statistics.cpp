@@ -4,6 +4,7 @@
 #include <gsl/gsl_cdf.h>
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <numeric>
 
@@ -134,6 +135,7 @@ double marginOfSum(const std::vector<double>& distances, double normalMargin)
 
 Estimate estimateMean(const SeedValues& values)
 {
+    assert(!values.empty());
     Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
     if (estimate.count >= kMinSeedsForClaim) {
         estimate.interval = uncertaintyOfMean(values, estimate.mean, 0.0).intervalAround(estimate.mean);
@@ -143,6 +145,7 @@ Estimate estimateMean(const SeedValues& values)
 
 Estimate estimateRate(const SeedValues& values, double testVariance, double samples)
 {
+    assert(!values.empty());
     Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
     if (estimate.count < kMinSeedsForClaim) {
         return estimate;

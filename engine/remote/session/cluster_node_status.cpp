@@ -2,7 +2,7 @@
 #include "engine/remote/session/cluster_node_status.h"
 
 #include "engine/core/spec/enum_names.h"
-#include "engine/core/spec/fault.h"
+#include "engine/core/spec/intervention.h"
 #include "engine/core/text/string_utils.h"
 
 #include <nlohmann/json.hpp>

@@ -59,12 +59,12 @@ NodeShare CommandLog::shareOf(int rank) const
     return share;
 }
 
-Result<void> CommandLog::validateFault(Fault& fault) const
+Result<void> CommandLog::validateIntervention(Intervention& intervention) const
 {
     Scenario scenario = run.scenario;
-    scenario.faults = {fault};
+    scenario.interventions = {intervention};
     GOSSIP_TRY_ASSIGN(const Scenario checked, checkScenario(scenario));
-    fault = checked.faults.front();
+    intervention = checked.interventions.front();
     return {};
 }
 
@@ -97,8 +97,8 @@ Result<void> CommandLog::append(LogEntry entry)
     if (isFull && !isFirstStop) {
         return error(GOSSIP_TEXT("This run has reached the limit of %1 commands."), {std::to_string(m_entries.size())});
     }
-    if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
-        GOSSIP_TRY(validateFault(*fault));
+    if (auto* intervention = std::get_if<Intervention>(std::get_if<InterventionCommand>(&entry.command))) {
+        GOSSIP_TRY(validateIntervention(*intervention));
     }
     m_ids.insert(entry.id);
     // The ids are random, so their sum identifies the set of entries, in whatever order they have arrived.

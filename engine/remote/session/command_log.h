@@ -53,8 +53,8 @@ private:
         : manifest(std::move(givenManifest)),
           run(std::move(sharedRun))
     {}
-    /// Also replaces \p fault with the form that it has in a checked scenario.
-    Result<void> validateFault(Fault& fault) const;
+    /// Also replaces \p intervention with the form that it has in a checked scenario.
+    Result<void> validateIntervention(Intervention& intervention) const;
     Result<void> append(LogEntry entry) GOSSIP_REQUIRES(m_mutex);
 
     mutable Mutex m_mutex;

@@ -187,7 +187,7 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
     std::vector<SiteResult> sites = m_session->exchangeTestCounts(std::move(ownCounts));
     for (SiteResult& site : sites) {
         // The counts come from other nodes, and are untrusted.
-        if (!arePossible(site.counts, good)) {
+        if (!areValidTestCounts(site.counts, good)) {
             site.counts.clear();
         }
     }

@@ -22,7 +22,7 @@ bool isOfSameModel(const FinalStatus& a, const FinalStatus& b)
 int FinalRound::partitionSideOf(int rank) const
 {
     const auto firstReplica = std::ranges::find(m_roster.rankOf, rank) - m_roster.rankOf.begin();
-    return m_run.group().activeFaults()->sides()[std::size_t(firstReplica)];
+    return m_run.group().activeInterventions()->sides()[std::size_t(firstReplica)];
 }
 
 /// Returns the nodes that have stopped training and that this process may average with.
@@ -47,7 +47,8 @@ void FinalRound::contribute(bool areOutdated)
 {
     const auto contributes = [&](int replica) {
         return m_run.group().isLocal(replica) && m_run.group().isAlive(replica) && !areOutdated &&
-               m_run.group().activeFaults()->sides()[std::size_t(replica)] == partitionSideOf(m_roster.role.rank);
+               m_run.group().activeInterventions()->sides()[std::size_t(replica)] ==
+                   partitionSideOf(m_roster.role.rank);
     };
     Contribution own;
     FlatArray mean;

@@ -84,26 +84,27 @@ void serializeViewEvent(Archive& archive, Event& event)
     }
 }
 
-/// \param faults  When loading, they must be those of the run's scenario.
-void serializeViewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& faults)
+/// \param interventions  When loading, they must be those of the run's scenario.
+void serializeViewInterventions(Archive& archive, std::shared_ptr<const ActiveInterventions>& interventions)
 {
-    std::vector<FaultInstance> all = faults->all();
-    archive.sequence(all, [&](FaultInstance& each) {
+    std::vector<InterventionInstance> all = interventions->all();
+    archive.sequence(all, [&](InterventionInstance& each) {
         // A fault travels as the event of its beginning, so that the parser of events also checks it.
-        Event begun = makeFaultBeginEvent(each.fault, each.fault.atS, each.id);
+        Event begun = makeInterventionBeginEvent(each.intervention, each.intervention.atS, each.id);
         serializeViewEvent(archive, begun);
         if (archive.flag(!each.isActive())) {
             archive.seconds(each.endedS);
         }
-        archive.require(begun.fault && faults->restrictedToExistingReplicas(*begun.fault) == begun.fault);
-        each = {begun.id, begun.fault.value_or(Fault()), each.endedS};
+        archive.require(begun.intervention &&
+                        interventions->restrictedToExistingReplicas(*begun.intervention) == begun.intervention);
+        each = {begun.id, begun.intervention.value_or(Intervention()), each.endedS};
     });
     // The list holds about kMaxEnded ended faults at most. As many again are allowed for the active ones.
-    archive.require(all.size() <= 2 * ActiveFaults::kMaxEnded);
+    archive.require(all.size() <= 2 * ActiveInterventions::kMaxEnded);
     if (archive.isLoading() && !archive.failed()) {
-        const auto restored = std::make_shared<ActiveFaults>(*faults);
+        const auto restored = std::make_shared<ActiveInterventions>(*interventions);
         restored->restore(std::move(all));
-        faults = restored;
+        interventions = restored;
     }
 }
 
@@ -138,7 +139,7 @@ void serializeViewFrame(Archive& archive, RunUpdate& frame)
         archive.anyNumber(worker.trainLoss, worker.log2SumWeight);
         archive(worker.steps);
     }
-    serializeViewFaults(archive, status.faults);
+    serializeViewInterventions(archive, status.interventions);
     archive.sequence(frame.delta.records, [&](Record& record) { serializeViewRecord(archive, record, workers); });
     archive.sequence(frame.delta.events, [&](Event& event) { serializeViewEvent(archive, event); });
     archive.sequence(frame.delta.messages, [&](MessageTrace& trace) {
@@ -230,7 +231,7 @@ RunViewReader::RunViewReader(const Scenario& scenario)
     if (hasServer) {
         m_pending.status.server = ServerStatus();
     }
-    m_pending.status.faults = std::make_shared<const ActiveFaults>(scenario, hasServer);
+    m_pending.status.interventions = std::make_shared<const ActiveInterventions>(scenario, hasServer);
 }
 
 bool RunViewReader::add(std::string_view bytes)
@@ -262,8 +263,8 @@ void RunViewReader::add(Record record)
 void RunViewReader::drain(RunUpdate& update)
 {
     update = {m_pending.status, std::exchange(m_pending.delta, {})};
-    update.status.network = update.status.faults->network();
-    update.status.probability = update.status.faults->highestProbability();
+    update.status.network = update.status.interventions->network();
+    update.status.probability = update.status.interventions->highestProbability();
     // Most of the messages are kept for the next calls, or their dots would move in waves.
     std::vector<MessageTrace>& messages = update.delta.messages;
     const std::size_t quarter = (messages.size() + 3) / 4;

@@ -2,7 +2,7 @@
 #include "engine/remote/session/wire_messages.h"
 
 #include "engine/core/archive.h"
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/remote/transport/round_trip_meter.h"
@@ -61,18 +61,18 @@ static void serialize(Archive& archive, EventKind& kind)
 namespace gossip {
 
 static void serialize(Archive& a, CorruptMode& v) { a.enumeration(v, CorruptMode::labelFlip); }
-static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, faultKinds().back().kind); }
+static void serialize(Archive& a, InterventionKind& v) { a.enumeration(v, interventionKinds().back().kind); }
 static void serialize(Archive& a, ReplicaState& v) { a.enumeration(v, ReplicaState::diverged); }
 static void serialize(Archive& a, MessageStatus& v) { a.enumeration(v, MessageStatus::rejected); }
 static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand::reached); }
 static void serialize(Archive& a, NodeState& v) { a.enumeration(v, NodeState::absent); }
 static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
-static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
+static void serialize(Archive& a, EndInterventions& v) { a(v.interventionIds); }
 // Only the events of workers are sent. The observer builds them again from these fields and the time of arrival.
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes,
     v.payloadBytes); }
-static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
+static void serialize(Archive& a, Intervention& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.packetLoss, v.loss, v.probability, v.mode); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request); }

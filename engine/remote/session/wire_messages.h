@@ -8,7 +8,7 @@
 #include "engine/run/folder/cluster_result.h"
 #include "engine/run/remote_snapshot.h"
 #include "engine/run/run_command.h"
-#include "engine/run/workers/command.h"
+#include "engine/run/workers/intervention_command.h"
 #include "engine/run/workers/replica_directory.h"
 
 #include <cmath>

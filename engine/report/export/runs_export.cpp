@@ -2,7 +2,7 @@
 #include "engine/report/export/runs_export.h"
 
 #include "engine/compare/long_table.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/folder/csv_reader.h"
@@ -54,12 +54,12 @@ LineLabeler probabilityLabeler(const std::string& folder)
 /// Returns the side of the network partition that each worker is on, by the time from which that holds.
 std::map<double, std::vector<int>> partitionSidesOverTime(const ExportedRun& run)
 {
-    ActiveFaults faults(run.scenario, findProtocol(run.scenario.protocol.id)->hasServer);
-    std::map<double, std::vector<int>> sidesByTime = {{-HUGE_VAL, faults.sides()}};
+    ActiveInterventions interventions(run.scenario, findProtocol(run.scenario.protocol.id)->hasServer);
+    std::map<double, std::vector<int>> sidesByTime = {{-HUGE_VAL, interventions.sides()}};
     const auto follow = [&](const Event& event) {
-        if (event.fault) {
-            faults.replay(event);
-            sidesByTime[event.timeS] = faults.sides();
+        if (event.intervention) {
+            interventions.replay(event);
+            sidesByTime[event.timeS] = interventions.sides();
         }
     };
     if (!readRunFolder(run.folder, follow)) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/clocks/event_calendar.h"
 
-#include "engine/exchange/network/fault_state.h"
+#include "engine/exchange/interventions/intervention_state.h"
 
 #include <algorithm>
 #include <cmath>
@@ -61,9 +61,9 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     if (begun.empty()) {
         return;
     }
-    const std::shared_ptr<const ActiveFaults> active = m_group.activeFaults();
+    const std::shared_ptr<const ActiveInterventions> active = m_group.activeInterventions();
     for (const std::uint64_t id : begun) {
-        if (const std::optional<double>& forS = active->find(id)->fault.forS) {
+        if (const std::optional<double>& forS = active->find(id)->intervention.forS) {
             m_queue.push({.time = now + toTicks(*forS),
                           .order = kFirstExpiryOrder + id,
                           .kind = std::uint32_t(EventType::expiry),
@@ -72,9 +72,9 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     }
 }
 
-void EventCalendar::replanTransfers(Network& network, const ActiveFaults& before, double nowS)
+void EventCalendar::replanTransfers(Network& network, const ActiveInterventions& before, double nowS)
 {
-    const std::shared_ptr<const ActiveFaults> after = m_group.activeFaults();
+    const std::shared_ptr<const ActiveInterventions> after = m_group.activeInterventions();
     const auto isUnfinished = [&](const SimEvent& entry) { return bytesLeft(entry, before, nowS) > 0.0; };
     const auto isAffected = [&](const SimEvent& entry) {
         if (!isUnfinished(entry)) {
@@ -104,7 +104,7 @@ void EventCalendar::replanTransfers(Network& network, const ActiveFaults& before
 }
 
 /// Returns the bytes that the sender has yet to send for \p entry, which are none unless it is a message in transit.
-double EventCalendar::bytesLeft(const SimEvent& entry, const ActiveFaults& faults, double nowS) const
+double EventCalendar::bytesLeft(const SimEvent& entry, const ActiveInterventions& interventions, double nowS) const
 {
     const EventType type = eventTypeOf(entry);
     if (type != EventType::downlink && type != EventType::arrival) {
@@ -112,7 +112,7 @@ double EventCalendar::bytesLeft(const SimEvent& entry, const ActiveFaults& fault
     }
     const auto& [message, departure] = m_flights[entry.subject];
     const double arrivalS = std::max(departure.lastByteS, toSeconds(entry.time));
-    const double latencyS = 1e-3 * faults.link(message.from, message.to).latencyMs;
+    const double latencyS = 1e-3 * interventions.link(message.from, message.to).latencyMs;
     const double leftS = toSeconds(toTicks(arrivalS - latencyS - nowS));  // Rounding removes the error of the sums.
     if (leftS <= 0.0) {
         return 0.0;
@@ -122,19 +122,19 @@ double EventCalendar::bytesLeft(const SimEvent& entry, const ActiveFaults& fault
     return std::ceil(share * departure.bytes);
 }
 
-void EventCalendar::addTimeline(const std::vector<Fault>& faults)
+void EventCalendar::addTimeline(const std::vector<Intervention>& interventions)
 {
-    for (const Fault& fault : faults) {
-        addTimelineEntry(toTicks(fault.atS), fault);
+    for (const Intervention& intervention : interventions) {
+        addTimelineEntry(toTicks(intervention.atS), intervention);
     }
 }
 
-void EventCalendar::addTimelineEntry(Ticks time, const Fault& fault)
+void EventCalendar::addTimelineEntry(Ticks time, const Intervention& intervention)
 {
-    // The event does not identify its fault. m_timeline has the same order as these events, so takeTimelineFault()
-    // takes its first entry.
+    // The event does not identify its fault. m_timeline has the same order as these events, so
+    // takeTimelineIntervention() takes its first entry.
     m_queue.push({.time = time, .order = std::uint64_t(m_timeline.size()), .kind = std::uint32_t(EventType::timeline)});
-    m_timeline.emplace(time, fault);
+    m_timeline.emplace(time, intervention);
 }
 
 std::vector<std::uint64_t> EventCalendar::popExpiries(const SimEvent& entry)
@@ -177,13 +177,13 @@ RoutedMessage EventCalendar::release(const SimEvent& entry)
     return std::move(m_flights[entry.subject].message);
 }
 
-bool EventCalendar::hasPendingFaultEvents() const
+bool EventCalendar::hasPendingInterventionEvents() const
 {
-    const std::shared_ptr<const ActiveFaults> faults = m_group.activeFaults();
+    const std::shared_ptr<const ActiveInterventions> interventions = m_group.activeInterventions();
     return m_queue.anyOf([&](const SimEvent& entry) {
         if (eventTypeOf(entry) == EventType::expiry) {
             // The expiry of a fault that was ended early has no effect.
-            const FaultInstance* expiring = faults->find(entry.detail);
+            const InterventionInstance* expiring = interventions->find(entry.detail);
             return expiring != nullptr && expiring->isActive();
         }
         return eventTypeOf(entry) == EventType::timeline;
@@ -227,7 +227,7 @@ void EventCalendar::serialize(Archive& archive)
     std::sort(entries.begin(), entries.end(), [](const SimEvent& a, const SimEvent& b) {
         return std::pair(a.time, a.order) < std::pair(b.time, b.order);
     });
-    std::vector<std::pair<Ticks, Fault>> timeline(m_timeline.begin(), m_timeline.end());
+    std::vector<std::pair<Ticks, Intervention>> timeline(m_timeline.begin(), m_timeline.end());
     const int replicas = m_group.workers() + (m_group.server() ? 1 : 0);
 
     // Loading checks the name of the section, so it keeps this class's former name for the sake of existing
@@ -236,17 +236,17 @@ void EventCalendar::serialize(Archive& archive)
     archive.bounded(m_order, 0, kMaxStoredOrder);
     archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, replicas); });
     archive.section("timeline");
-    archive.sequence(timeline, [&](std::pair<Ticks, Fault>& timed) {
+    archive.sequence(timeline, [&](std::pair<Ticks, Intervention>& timed) {
         archive.bounded(timed.first, 0, kNever);
-        serializeFault(archive, timed.second, replicas, m_group.server().has_value());
+        serializeIntervention(archive, timed.second, replicas, m_group.server().has_value());
     });
 
     if (archive.isLoading()) {
         for (const SimEvent& entry : entries) {
             m_queue.push(entry);
         }
-        for (const auto& [time, fault] : timeline) {
-            addTimelineEntry(time, fault);
+        for (const auto& [time, intervention] : timeline) {
+            addTimelineEntry(time, intervention);
         }
     }
 }

@@ -37,7 +37,7 @@ inline EventType eventTypeOf(const SimEvent& entry)
 }
 
 /// Returns true if the event starts or ends a fault.
-inline bool changesFaults(const SimEvent& entry)
+inline bool changesInterventions(const SimEvent& entry)
 {
     return eventTypeOf(entry) == EventType::timeline || eventTypeOf(entry) == EventType::expiry;
 }
@@ -67,14 +67,14 @@ public:
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
     /// Schedules the start of each of the scenario's faults. Those that have not started yet are the timeline.
-    void addTimeline(const std::vector<Fault>& faults);
+    void addTimeline(const std::vector<Intervention>& interventions);
     /// Schedules the expiry of those faults in \p begun that have a duration.
     void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
 
     /// If faults have changed the speed of a link that is in use, plans the rest of all unfinished transfers again. A
     /// backlog would otherwise keep the speed of a fault that is long over.
     /// \param before  The faults under which the transfers were planned.
-    void replanTransfers(Network& network, const ActiveFaults& before, double nowS);
+    void replanTransfers(Network& network, const ActiveInterventions& before, double nowS);
 
     [[nodiscard]] Ticks nextTime() const { return m_queue.empty() ? kNever : m_queue.top().time; }
     /// Returns true if no event remains other than the time limit.
@@ -93,10 +93,10 @@ public:
     /// Removes all EventType::stepDue events and returns their workers.
     std::vector<int> takeStepsDue();
     /// Removes and returns the fault that belongs to a popped timeline event.
-    [[nodiscard]] Fault takeTimelineFault() { return m_timeline.extract(m_timeline.begin()).mapped(); }
+    [[nodiscard]] Intervention takeTimelineIntervention() { return m_timeline.extract(m_timeline.begin()).mapped(); }
 
     /// Returns true if a timeline entry or the expiry of an active fault is still scheduled. Takes linear time.
-    [[nodiscard]] bool hasPendingFaultEvents() const;
+    [[nodiscard]] bool hasPendingInterventionEvents() const;
     /// Returns true if a message, a timer that may send one, or a rejoin retry is scheduled. Retransmissions that
     /// cannot succeed do not count. Takes linear time.
     [[nodiscard]] bool mayDeliverMessage() const;
@@ -127,20 +127,20 @@ private:
         const EventType type = eventTypeOf(entry);
         return type == EventType::downlink || type == EventType::arrival || type == EventType::resend;
     }
-    [[nodiscard]] double bytesLeft(const SimEvent& entry, const ActiveFaults& faults, double nowS) const;
+    [[nodiscard]] double bytesLeft(const SimEvent& entry, const ActiveInterventions& interventions, double nowS) const;
     [[nodiscard]] bool mayLeadToDelivery(const SimEvent& entry) const;
     [[nodiscard]] int subjectCount(EventType type, int replicas) const;
     std::uint32_t storeFlight(Flight&& flight);
-    void addTimelineEntry(Ticks time, const Fault& fault);
+    void addTimelineEntry(Ticks time, const Intervention& intervention);
     void serializeEntry(Archive& archive, SimEvent& entry, int replicas);
 
     const WorkerGroup& m_group;
     EventQueue m_queue;
     Ticks m_now = -1;
-    std::uint64_t m_order = kFirstOrder;       ///< Order value of the next event.
-    std::vector<Flight> m_flights;             ///< Messages in flight, indexed by SimEvent::subject.
-    std::vector<std::uint32_t> m_freeFlights;  ///< Indices of the unused entries of m_flights.
-    std::multimap<Ticks, Fault> m_timeline;    ///< Future faults; each has one event in the queue.
+    std::uint64_t m_order = kFirstOrder;            ///< Order value of the next event.
+    std::vector<Flight> m_flights;                  ///< Messages in flight, indexed by SimEvent::subject.
+    std::vector<std::uint32_t> m_freeFlights;       ///< Indices of the unused entries of m_flights.
+    std::multimap<Ticks, Intervention> m_timeline;  ///< Future faults; each has one event in the queue.
 };
 
 /// Decodes the timer from an EventType::timer event.
@@ -159,10 +159,11 @@ struct UnlockedCalendarAccess {
 /// Applies a command and schedules the expiry of any timed faults that it starts.
 /// \param withCalendar  Calls its argument with exclusive access to the calendar and returns the result.
 template <class With>
-void apply(const PostedCommand& command, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
+void apply(const PostedInterventionCommand& command, WorkerGroup& group, double nowS, Outbox& outbox,
+           const With& withCalendar)
 {
-    const std::shared_ptr<const ActiveFaults> before = group.activeFaults();
-    const ActiveFaults::Change change = group.lifecycle().apply(command.action, nowS, outbox);
+    const std::shared_ptr<const ActiveInterventions> before = group.activeInterventions();
+    const ActiveInterventions::Change change = group.lifecycle().apply(command.action, nowS, outbox);
     withCalendar([&](EventCalendar& calendar) {
         calendar.scheduleExpiries(change.begun, toTicks(nowS));
         calendar.replanTransfers(group.network(), *before, nowS);
@@ -201,15 +202,16 @@ void dispatch(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& ou
         outbox.push_back(withCalendar(releaseMessage));
         break;
     case EventType::timeline: {
-        Fault fault = withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); });
-        apply({.action = std::move(fault)}, group, nowS, outbox, withCalendar);
+        Intervention intervention =
+            withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineIntervention(); });
+        apply({.action = std::move(intervention)}, group, nowS, outbox, withCalendar);
         break;
     }
     case EventType::expiry: {
-        const std::vector<std::uint64_t> faultIds =
+        const std::vector<std::uint64_t> interventionIds =
             withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); });
-        const std::shared_ptr<const ActiveFaults> before = group.activeFaults();
-        group.lifecycle().expire(faultIds, nowS, outbox);
+        const std::shared_ptr<const ActiveInterventions> before = group.activeInterventions();
+        group.lifecycle().expire(interventionIds, nowS, outbox);
         withCalendar([&](EventCalendar& calendar) { calendar.replanTransfers(group.network(), *before, nowS); });
         break;
     }

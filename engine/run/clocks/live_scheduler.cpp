@@ -30,7 +30,7 @@ LiveScheduler::LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::
         const Lock lock(m_mutex);
         LiveScheduler::serialize(*options.saved);
     } else {
-        m_calendar.addTimeline(setup.scenario.faults);
+        m_calendar.addTimeline(setup.scenario.interventions);
     }
     if (setup.scenario.stop.seconds > 0.0) {
         m_calendar.addTimeLimit(setup.scenario.stop.seconds);
@@ -114,7 +114,7 @@ void LiveScheduler::requestStop()
     m_wake.notifyAll();
 }
 
-void LiveScheduler::post(PostedCommand command)
+void LiveScheduler::post(PostedInterventionCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));
@@ -277,7 +277,7 @@ bool LiveScheduler::processNext()
         m_commands.clear();
     }
     if (!m_commands.empty() && isCommandDue(m_commands.front())) {
-        const PostedCommand command = std::move(m_commands.front());
+        const PostedInterventionCommand command = std::move(m_commands.front());
         m_commands.pop_front();
         runUnlocked([&] { applyCommand(command); });
         reschedulePacedWorkers();
@@ -291,14 +291,14 @@ bool LiveScheduler::processNext()
         return true;
     }
     runUnlocked([&] { handleEvent(entry); });
-    if (changesFaults(entry)) {
+    if (changesInterventions(entry)) {
         reschedulePacedWorkers();
     }
     return true;
 }
 
 /// A command with a time waits for the events that are due up to that time, so that all processes keep the same order.
-bool LiveScheduler::isCommandDue(const PostedCommand& command) const
+bool LiveScheduler::isCommandDue(const PostedInterventionCommand& command) const
 {
     if (!command.atS) {
         return true;
@@ -306,7 +306,7 @@ bool LiveScheduler::isCommandDue(const PostedCommand& command) const
     return m_calendar.nextTime() > std::min(nowTicks(), toTicks(*command.atS));
 }
 
-void LiveScheduler::applyCommand(const PostedCommand& command)
+void LiveScheduler::applyCommand(const PostedInterventionCommand& command)
 {
     Outbox outbox;
     const double atS = command.atS.value_or(m_clock.now());
@@ -326,7 +326,7 @@ void LiveScheduler::handleEvent(const SimEvent& entry)
         }
     } else {
         Outbox outbox;
-        const bool keepsPlannedTime = m_isDistributed && changesFaults(entry);
+        const bool keepsPlannedTime = m_isDistributed && changesInterventions(entry);
         const double atS = keepsPlannedTime ? toSeconds(entry.time) : m_clock.now();
         gossip::dispatch(entry, m_group, atS, outbox, [this](const auto& use) { return withCalendar(use); });
         flushOutbox(outbox);
@@ -381,7 +381,7 @@ bool LiveScheduler::cannotProgress() const
 {
     // An event or a step in progress may hold messages that are not in the calendar yet.
     return !m_handlingEvent && m_running == 0 && !m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage() &&
-           !m_calendar.hasPendingFaultEvents();
+           !m_calendar.hasPendingInterventionEvents();
 }
 
 bool LiveScheduler::isStalled() const

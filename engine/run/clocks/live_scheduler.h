@@ -33,7 +33,7 @@ public:
     void pause() override;
     void resume() override;
     void requestStop() override;
-    void post(PostedCommand command) override;
+    void post(PostedInterventionCommand command) override;
     void setPace(double) override {}  // The live clock always runs in real time.
     void enqueue(Job job) override;
     void advance(double untilS) override;
@@ -103,10 +103,10 @@ private:
     }
     void controlLoop(const std::stop_token& stop);
     bool processNext() GOSSIP_REQUIRES(m_mutex);
-    [[nodiscard]] bool isCommandDue(const PostedCommand& command) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isCommandDue(const PostedInterventionCommand& command) const GOSSIP_REQUIRES(m_mutex);
     /// Runs \p action on the control thread with the lock released, and sets m_handlingEvent meanwhile.
     void runUnlocked(const auto& action) GOSSIP_REQUIRES(m_mutex);
-    void applyCommand(const PostedCommand& command);
+    void applyCommand(const PostedInterventionCommand& command);
     void handleEvent(const SimEvent& entry);
     /// Calls \p use with the calendar under the lock, wakes the threads that wait for the next event, and returns the
     /// result of \p use.
@@ -148,7 +148,7 @@ private:
     std::vector<WorkerSchedule> m_schedules GOSSIP_GUARDED_BY(m_mutex);
     std::uint64_t m_allowedSteps GOSSIP_GUARDED_BY(m_mutex) = std::numeric_limits<std::uint64_t>::max();
     EventCalendar m_calendar GOSSIP_GUARDED_BY(m_mutex);
-    std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<PostedInterventionCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
     /// The workers (by number) and the jobs that wait for a thread.
     std::deque<std::variant<int, Job>> m_ready GOSSIP_GUARDED_BY(m_mutex);
     int m_running GOSSIP_GUARDED_BY(m_mutex) = 0;             ///< Number of steps in progress.

@@ -51,7 +51,7 @@ public:
     /// Prevents further steps from starting. Does not block; ended() becomes true shortly afterward.
     virtual void requestStop() = 0;
     /// Queues a command, which the scheduler applies as soon as it can.
-    virtual void post(PostedCommand command) = 0;
+    virtual void post(PostedInterventionCommand command) = 0;
     /// Sets the number of virtual seconds per real second; 0 means as fast as possible. The live clock ignores it.
     virtual void setPace(double timesRealTime) = 0;
     virtual void enqueue(Job job) = 0;

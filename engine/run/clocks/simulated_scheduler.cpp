@@ -35,7 +35,7 @@ SimulatedScheduler::SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<
         // Neither the end nor a stall is saved, and the checkpoint may have been taken at either.
         m_mayHaveEnded = true;
     } else {
-        m_calendar.addTimeline(setup.scenario.faults);
+        m_calendar.addTimeline(setup.scenario.interventions);
     }
     for (WorkerSchedule& entry : m_schedules) {
         drawJitter(entry);
@@ -164,7 +164,7 @@ bool SimulatedScheduler::cannotProgress() const
     // pollRequests() starts the clock.
     const bool hasRunOutOfEvents = m_calendar.isIdle() && !m_clockStopped;
     const bool isBlocked = hasRunOutOfEvents || (!m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage());
-    return isBlocked && !m_calendar.hasPendingFaultEvents();
+    return isBlocked && !m_calendar.hasPendingInterventionEvents();
 }
 
 void SimulatedScheduler::setTime(Ticks instant)
@@ -185,11 +185,11 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
         }
         break;
     case EventType::timeline:
-        applyCommand({m_calendar.takeTimelineFault()});
+        applyCommand({m_calendar.takeTimelineIntervention()});
         break;
     case EventType::expiry:
         gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
-        onFaultsChanged();
+        onInterventionsChanged();
         break;
     case EventType::rejoinTimeout:
     case EventType::resend:
@@ -272,14 +272,14 @@ void SimulatedScheduler::finishStep(int worker, float loss)
     }
 }
 
-void SimulatedScheduler::applyCommand(const PostedCommand& command)
+void SimulatedScheduler::applyCommand(const PostedInterventionCommand& command)
 {
     apply(command, m_group, now(), m_outbox, m_withCalendar);
-    onFaultsChanged();
+    onInterventionsChanged();
     flushOutbox();
 }
 
-void SimulatedScheduler::onFaultsChanged()
+void SimulatedScheduler::onInterventionsChanged()
 {
     updateSlowFactors();
     // A crash or a restart takes effect immediately, so drop invalidated steps without waiting for their end.
@@ -398,7 +398,7 @@ void SimulatedScheduler::requestStop()
     announceRequest();
 }
 
-void SimulatedScheduler::post(PostedCommand command)
+void SimulatedScheduler::post(PostedInterventionCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));

@@ -28,7 +28,7 @@ public:
     void pause() override;
     void resume() override;
     void requestStop() override;
-    void post(PostedCommand command) override;
+    void post(PostedInterventionCommand command) override;
     void setPace(double timesRealTime) override;
     void enqueue(Job job) override { m_pool.enqueue(std::move(job)); }
     void advance(double untilS) override;
@@ -82,7 +82,7 @@ private:
     void endStep(int worker);
     void dropStep(int worker);
     void finishStep(int worker, float loss);
-    void applyCommand(const PostedCommand& command);
+    void applyCommand(const PostedInterventionCommand& command);
     void flushOutbox();
     void schedule(int worker);
     void scheduleAll();
@@ -90,7 +90,7 @@ private:
     /// Returns true if events of the current instant remain to be handled.
     [[nodiscard]] bool isMidInstant() const { return m_calendar.nextTime() <= m_now.load(std::memory_order_relaxed); }
     void drawJitter(WorkerSchedule& entry) const;
-    void onFaultsChanged();
+    void onInterventionsChanged();
     void updateSlowFactors();
     [[nodiscard]] EndReason currentEndReason() const;
     [[nodiscard]] bool cannotProgress() const;
@@ -111,7 +111,7 @@ private:
     const UnlockedCalendarAccess m_withCalendar{m_calendar};
     std::vector<WorkerSchedule> m_schedules;
     Outbox m_outbox;
-    std::deque<PostedCommand> m_pendingCommands;  // Applied between this instant and the next.
+    std::deque<PostedInterventionCommand> m_pendingCommands;  // Applied between this instant and the next.
     bool m_clockStopped = true;
     // Asks checkEnd() for its full check, which takes linear time and otherwise runs only if the calendar is idle. It
     // is set by a loaded checkpoint, a change of faults, a dropped step, the step and time limits, and any request
@@ -132,7 +132,7 @@ private:
     // True once the thread that calls advance() has seen that the clock is stopped.
     bool m_stopAcknowledged GOSSIP_GUARDED_BY(m_mutex) = false;
     double m_pace GOSSIP_GUARDED_BY(m_mutex) = 0.0;
-    std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<PostedInterventionCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
     std::atomic<bool> m_hasRequests{true};  // Set whenever another thread changes a guarded field above.
 };
 

@@ -78,7 +78,7 @@ void clusterResultFields(JsonArchive& json, ClusterResult& result)
     for (const SiteResult& site : result.sites) {
         json.require("name", names.insert(site.name).second);
         json.require("tested", site.counts.empty() || site.counts.size() == result.classNames.size());
-        json.require("correct", arePossible(site.counts, result.goodClass));
+        json.require("correct", areValidTestCounts(site.counts, result.goodClass));
     }
 }
 
@@ -166,7 +166,7 @@ SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
 
 }  // namespace
 
-bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> goodClass)
+bool areValidTestCounts(const std::vector<ClassCounts>& counts, std::optional<int> goodClass)
 {
     for (std::size_t label = 0; label < counts.size(); ++label) {
         const ClassCounts& own = counts[label];

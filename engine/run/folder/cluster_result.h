@@ -15,7 +15,7 @@
 namespace gossip {
 
 /// Returns true if \p counts, one entry per class, can be the result of a test.
-bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> goodClass);
+bool areValidTestCounts(const std::vector<ClassCounts>& counts, std::optional<int> goodClass);
 
 /// One PC's part in the final model, and its test of that model.
 struct SiteResult {

@@ -3,7 +3,7 @@
 
 #include "engine/core/platform/files.h"
 #include "engine/core/platform/folder_lock.h"
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/cluster_result.h"
@@ -345,7 +345,7 @@ Result<RunFiles> readRunFolder(const std::string& folder, const std::function<vo
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll(onEvent));
     // An event that could not be parsed keeps its name in `unknownKind`. If that names a fault, its details are
     // damaged.
-    const auto isUnreadFault = [](const Event& event) { return findFaultKind(event.unknownKind).has_value(); };
+    const auto isUnreadFault = [](const Event& event) { return findInterventionKind(event.unknownKind).has_value(); };
     if (std::ranges::any_of(files.events, isUnreadFault)) {
         files.readWarnings.push_back(
             {GOSSIP_TEXT("%1 has faults that are damaged. They took place, but are not shown."), {"events.csv"}});

@@ -72,7 +72,7 @@ std::string logEntryName(const Event& event)
     if (event.subject == "run") {
         return "run." + eventKindName(event);
     }
-    if (event.fault) {
+    if (event.intervention) {
         return "fault." + eventKindName(event);
     }
     return "worker." + eventKindName(event);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/network/events.h"
+#include "engine/exchange/interventions/events.h"
 #include "engine/run/folder/csv_schema.h"
 #include "engine/run/metrics/records.h"
 

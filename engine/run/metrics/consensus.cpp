@@ -3,12 +3,15 @@
 
 #include "engine/core/vector_ops.h"
 
+#include <cassert>
 #include <cmath>
 
 namespace gossip::metrics {
 
 FlatArray averageModels(std::span<const FlatArray> models, std::span<const std::size_t> members)
 {
+    assert(!members.empty());
+    assert(members.front() < models.size());
     std::vector<double> sum(models[members.front()].size(), 0.0);
     for (const std::size_t member : members) {
         addTo(sum, models[member]);
@@ -22,6 +25,7 @@ FlatArray averageModels(std::span<const FlatArray> models, std::span<const std::
 
 Consensus consensus(std::span<const FlatArray> models, std::span<const float> mean)
 {
+    assert(!models.empty());
     Consensus found;
     double sum = 0.0;
     for (const FlatArray& model : models) {

@@ -103,9 +103,9 @@ bool canExchange(const Record& record)
 double highestPacketLoss(const Scenario& scenario)
 {
     double highest = scenario.network.packetLoss;
-    for (const Fault& fault : scenario.faults) {
-        if (fault.packetLoss < 1.0) {  // A link that loses everything is simply down.
-            highest = std::max(highest, fault.packetLoss.value_or(0.0));
+    for (const Intervention& intervention : scenario.interventions) {
+        if (intervention.packetLoss < 1.0) {  // A link that loses everything is simply down.
+            highest = std::max(highest, intervention.packetLoss.value_or(0.0));
         }
     }
     return highest;
@@ -175,7 +175,7 @@ std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summar
     const double endS = summary.final.metrics.timeS;
     const auto isLate = [endS](const auto& scheduled) { return scheduled.atS > endS; };
     const auto missed =
-        std::ranges::count_if(scenario.faults, isLate) + std::ranges::count_if(scenario.topologyChanges, isLate);
+        std::ranges::count_if(scenario.interventions, isLate) + std::ranges::count_if(scenario.topologyChanges, isLate);
     if (missed > 0 && summary.outcome == RunState::finished) {
         notes.push_back({GOSSIP_TEXT("The run ended after %1 s, before %2 of its scheduled faults and changes."),
                          {formatSeconds(endS), std::to_string(missed)}});
@@ -273,9 +273,10 @@ double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Re
     return usedS < availableS ? usedS / availableS : 1.0;
 }
 
-bool isSetting(const Fault& fault)
+bool isSetting(const Intervention& intervention)
 {
-    return (fault.kind == FaultKind::network || fault.kind == FaultKind::probability) && !fault.forS;
+    return (intervention.kind == InterventionKind::network || intervention.kind == InterventionKind::probability) &&
+           !intervention.forS;
 }
 
 }  // namespace gossip

@@ -45,8 +45,9 @@ std::optional<double> meanSamplesPerSecond(const Scenario& scenario, const Metri
 /// while they neither waited nor were down. It is less than 1 only if the processor was too busy.
 double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Record& later);
 
-/// Returns true if \p fault changes the network or the gossip probability until the next such change replaces it.
-bool isSetting(const Fault& fault);
+/// Returns true if \p intervention changes the network or the gossip probability until the next such change replaces
+/// it.
+bool isSetting(const Intervention& intervention);
 
 /// Determines when the target accuracy was reached: at the first evaluation from which it holds until the workers have
 /// completed another exchange, and at least until the next evaluation. Otherwise one lucky model could pass twice while

@@ -5,10 +5,10 @@
 
 namespace gossip {
 
-const FaultInstance* OutageTracker::update(const Event& event)
+const InterventionInstance* OutageTracker::update(const Event& event)
 {
     if (event.kind == EventKind::nodeCut) {
-        return beginOutage(kPartitionOutage, FaultKind::partition, {}, event.timeS);
+        return beginOutage(kPartitionOutage, InterventionKind::partition, {}, event.timeS);
     }
     if (event.kind == EventKind::nodeHealed) {
         return endOutage(kPartitionOutage, event.timeS);
@@ -18,7 +18,7 @@ const FaultInstance* OutageTracker::update(const Event& event)
         return nullptr;
     }
     if (event.kind == EventKind::nodeSilent) {
-        return beginOutage(event.subject, FaultKind::crash, node->second, event.timeS);
+        return beginOutage(event.subject, InterventionKind::crash, node->second, event.timeS);
     }
     if (event.kind == EventKind::nodeUp) {
         return endOutage(event.subject, event.timeS);
@@ -26,35 +26,35 @@ const FaultInstance* OutageTracker::update(const Event& event)
     return nullptr;
 }
 
-const FaultInstance* OutageTracker::beginOutage(const std::string& name, FaultKind kind,
-                                                const std::vector<int>& workers, double timeS)
+const InterventionInstance* OutageTracker::beginOutage(const std::string& name, InterventionKind kind,
+                                                       const std::vector<int>& workers, double timeS)
 {
     if (m_ongoing.contains(name)) {
         return nullptr;
     }
     m_ongoing[name] = m_all.size();
-    FaultInstance& outage = m_all.emplace_back();
-    outage.fault.atS = timeS;
-    outage.fault.kind = kind;
-    outage.fault.workers = workers;
+    InterventionInstance& outage = m_all.emplace_back();
+    outage.intervention.atS = timeS;
+    outage.intervention.kind = kind;
+    outage.intervention.workers = workers;
     return &outage;
 }
 
-const FaultInstance* OutageTracker::endOutage(const std::string& name, double timeS)
+const InterventionInstance* OutageTracker::endOutage(const std::string& name, double timeS)
 {
     const auto ongoing = m_ongoing.find(name);
     if (ongoing == m_ongoing.end()) {
         return nullptr;
     }
-    FaultInstance& outage = m_all[ongoing->second];
+    InterventionInstance& outage = m_all[ongoing->second];
     outage.endedS = timeS;
     m_ongoing.erase(ongoing);
     return &outage;
 }
 
-std::vector<FaultInstance> OutageTracker::combinedWith(const ActiveFaults& injected) const
+std::vector<InterventionInstance> OutageTracker::combinedWith(const ActiveInterventions& injected) const
 {
-    std::vector<FaultInstance> all = injected.all();
+    std::vector<InterventionInstance> all = injected.all();
     all.insert(all.end(), m_all.begin(), m_all.end());
     return all;
 }

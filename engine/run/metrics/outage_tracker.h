@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 
 #include <map>
 #include <string>
@@ -19,20 +19,20 @@ public:
 
     /// Processes the next event of the run.
     /// \return The outage that the event started or ended, valid until the next call, or nullptr.
-    const FaultInstance* update(const Event& event);
+    const InterventionInstance* update(const Event& event);
     /// Returns the \p injected faults followed by all outages.
-    [[nodiscard]] std::vector<FaultInstance> combinedWith(const ActiveFaults& injected) const;
+    [[nodiscard]] std::vector<InterventionInstance> combinedWith(const ActiveInterventions& injected) const;
 
 private:
     static constexpr const char* kPartitionOutage = "";  ///< The name of a partition in m_ongoing.
 
     /// These return nullptr if the outage \p name has already begun or ended.
-    const FaultInstance* beginOutage(const std::string& name, FaultKind kind, const std::vector<int>& workers,
-                                     double timeS);
-    const FaultInstance* endOutage(const std::string& name, double timeS);
+    const InterventionInstance* beginOutage(const std::string& name, InterventionKind kind,
+                                            const std::vector<int>& workers, double timeS);
+    const InterventionInstance* endOutage(const std::string& name, double timeS);
 
     Groups m_workersByNode;
-    std::vector<FaultInstance> m_all;
+    std::vector<InterventionInstance> m_all;
     /// Maps a PC's name to its index in m_all.
     std::map<std::string, std::size_t> m_ongoing;
 };

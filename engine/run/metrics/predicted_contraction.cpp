@@ -30,7 +30,7 @@ namespace gossip::metrics {
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
 {
     const bool isLossless = scenario.network.packetLoss == 0.0 && scenario.network.loss == 0.0;
-    const bool undisturbed = scenario.faults.empty() && isLossless && scenario.topologyChanges.empty();
+    const bool undisturbed = scenario.interventions.empty() && isLossless && scenario.topologyChanges.empty();
     if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2 || topology.period() > 1) {
         return std::nullopt;
     }

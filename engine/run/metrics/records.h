@@ -3,7 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/network/events.h"
+#include "engine/exchange/interventions/events.h"
 #include "engine/learning/scores/evaluation.h"
 #include "engine/learning/scores/statistics.h"
 

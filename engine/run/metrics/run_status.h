@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/run/metrics/records.h"
 
 #include <cstdint>
@@ -25,7 +25,7 @@ struct RunStatus {
     /// Current and past faults and their effects. Use all() for chart bands and lists, and isDown(), link(), sides()
     /// and similar for drawing. The pointer stays the same until something changes and is never null in updates from a
     /// run.
-    std::shared_ptr<const ActiveFaults> faults;
+    std::shared_ptr<const ActiveInterventions> interventions;
     NetworkSpec network;       ///< The current network settings, including the effects of active faults.
     double probability = 0.0;  ///< The highest exchange probability that currently applies.
     /// Time in seconds for which all workers have been waiting without any message arriving, or 0 if some worker can

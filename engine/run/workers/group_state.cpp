@@ -38,23 +38,23 @@ bool protocolHasServer(const Scenario& scenario)
 }
 
 /// Returns the worst latency, jitter, bandwidth and packet loss that any working link has under the active faults.
-NetworkSpec slowestLinkOf(const ActiveFaults& faults)
+NetworkSpec slowestLinkOf(const ActiveInterventions& interventions)
 {
-    NetworkSpec slowest = faults.network();
-    for (const FaultInstance& instance : faults.active()) {
-        const Fault& fault = instance.fault;
-        if (fault.kind == FaultKind::network) {  // It overrides what earlier faults did to single links.
-            slowest.latencyMs = fault.latencyMs.value_or(slowest.latencyMs);
-            slowest.jitterMs = fault.jitterMs.value_or(slowest.jitterMs);
-            slowest.bandwidthMbps = fault.bandwidthMbps.value_or(slowest.bandwidthMbps);
-            slowest.packetLoss = fault.packetLoss.value_or(slowest.packetLoss);
+    NetworkSpec slowest = interventions.network();
+    for (const InterventionInstance& instance : interventions.active()) {
+        const Intervention& intervention = instance.intervention;
+        if (intervention.kind == InterventionKind::network) {  // It overrides what earlier faults did to single links.
+            slowest.latencyMs = intervention.latencyMs.value_or(slowest.latencyMs);
+            slowest.jitterMs = intervention.jitterMs.value_or(slowest.jitterMs);
+            slowest.bandwidthMbps = intervention.bandwidthMbps.value_or(slowest.bandwidthMbps);
+            slowest.packetLoss = intervention.packetLoss.value_or(slowest.packetLoss);
         }
-        if (fault.packetLoss && *fault.packetLoss < 1.0) {
-            slowest.packetLoss = std::max(slowest.packetLoss, *fault.packetLoss);
+        if (intervention.packetLoss && *intervention.packetLoss < 1.0) {
+            slowest.packetLoss = std::max(slowest.packetLoss, *intervention.packetLoss);
         }
-        slowest.latencyMs = std::max(slowest.latencyMs, fault.latencyMs.value_or(0.0));
-        slowest.jitterMs = std::max(slowest.jitterMs, fault.jitterMs.value_or(0.0));
-        const double limitMbps = fault.bandwidthMbps.value_or(0.0);  // A bandwidth of 0 is unlimited.
+        slowest.latencyMs = std::max(slowest.latencyMs, intervention.latencyMs.value_or(0.0));
+        slowest.jitterMs = std::max(slowest.jitterMs, intervention.jitterMs.value_or(0.0));
+        const double limitMbps = intervention.bandwidthMbps.value_or(0.0);  // A bandwidth of 0 is unlimited.
         const bool isUnlimitedSoFar = slowest.bandwidthMbps <= 0.0;
         if (limitMbps > 0.0 && (isUnlimitedSoFar || limitMbps < slowest.bandwidthMbps)) {
             slowest.bandwidthMbps = limitMbps;
@@ -128,9 +128,9 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       exchangeRate(exchangesPerStep(scenario.protocol)),
       stepsByReplica(std::size_t(workers()) + (protocolHasServer(scenario) ? 1 : 0)),
       m_maxSpeed(maxWorkerSpeed(scenario.workers)),
-      m_activeFaults(std::make_shared<const ActiveFaults>(scenario, protocolHasServer(scenario)))
+      m_activeInterventions(std::make_shared<const ActiveInterventions>(scenario, protocolHasServer(scenario)))
 {
-    updateTimeout(*m_activeFaults);
+    updateTimeout(*m_activeInterventions);
     createReplicas();
 }
 
@@ -218,10 +218,10 @@ double GroupState::epochsDone() const
     return double(steps.done()) * work->samplesPerStep() / double(perEpoch);
 }
 
-std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
+std::shared_ptr<const ActiveInterventions> GroupState::activeInterventions() const
 {
-    const Lock lock(m_activeFaultsMutex);
-    return m_activeFaults;
+    const Lock lock(m_activeInterventionsMutex);
+    return m_activeInterventions;
 }
 
 std::uint64_t GroupState::trafficBytes(double nowS) const
@@ -234,9 +234,9 @@ std::uint64_t GroupState::trafficBytes(double nowS) const
     return network.totals().bytes + std::uint64_t(heartbeatBytes);
 }
 
-void GroupState::updateTimeout(const ActiveFaults& faults)
+void GroupState::updateTimeout(const ActiveInterventions& interventions)
 {
-    const NetworkSpec slowest = slowestLinkOf(faults);
+    const NetworkSpec slowest = slowestLinkOf(interventions);
     // A question and its answer take two transfers, and a retransmission two more. Each may be the unluckiest of all
     // workers, and may queue behind all other models.
     const auto bytes = double(constants.modelBytes + kHeaderBytes);
@@ -255,20 +255,20 @@ void GroupState::updateTimeout(const ActiveFaults& faults)
     }
 }
 
-void GroupState::setActiveFaults(std::shared_ptr<const ActiveFaults> now)
+void GroupState::setActiveInterventions(std::shared_ptr<const ActiveInterventions> now)
 {
     updateTimeout(*now);
-    network.setActiveFaults(now);
-    const Lock lock(m_activeFaultsMutex);
-    m_activeFaults = std::move(now);
+    network.setActiveInterventions(now);
+    const Lock lock(m_activeInterventionsMutex);
+    m_activeInterventions = std::move(now);
 }
 
 double GroupState::slowFactor(int worker) const
 {
     const auto& speed = scenario.workers.speed;
     const double own = speed.empty() ? 1.0 : m_maxSpeed / speed[std::size_t(worker)];
-    const Lock lock(m_activeFaultsMutex);
-    return own * m_activeFaults->slowFactor(worker);
+    const Lock lock(m_activeInterventionsMutex);
+    return own * m_activeInterventions->slowFactor(worker);
 }
 
 }  // namespace gossip

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/mutex.h"
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/network.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/run/workers/group_driver.h"
@@ -77,8 +77,8 @@ struct GroupState {
     bool returnWeight(Replica& replica, const SumWeight& weight, double nowS) GOSSIP_REQUIRES(replica.mutex);
 
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
-    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
-    void setActiveFaults(std::shared_ptr<const ActiveFaults> now);
+    [[nodiscard]] std::shared_ptr<const ActiveInterventions> activeInterventions() const;
+    void setActiveInterventions(std::shared_ptr<const ActiveInterventions> now);
     /// Returns the traffic up to \p nowS, of messages and heartbeats [bytes]. One of several PCs knows only its own.
     [[nodiscard]] std::uint64_t trafficBytes(double nowS) const;
     /// Returns the worker's step time relative to the fastest worker's.
@@ -115,18 +115,18 @@ struct GroupState {
     std::atomic<std::uint64_t> lostAtRandom{0};
     std::atomic<std::uint64_t> outdatedRanks{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().
     /// Held while the faults change and replicas are updated. Acquired before any other lock.
-    mutable Mutex faultChangeMutex;
+    mutable Mutex interventionChangeMutex;
 
 private:
     void createReplicas();
     void addReplica(FlatArray x, std::unique_ptr<LocalWork> localWork, std::unique_ptr<Protocol> protocol);
-    void updateTimeout(const ActiveFaults& faults);
+    void updateTimeout(const ActiveInterventions& interventions);
     [[nodiscard]] FlatArray initialParameters(int worker) const;
     [[nodiscard]] FlatArray meanInitialParameters() const;
 
     double m_maxSpeed;
-    mutable Mutex m_activeFaultsMutex;  ///< No other lock is acquired while this one is held.
-    std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_activeFaultsMutex);
+    mutable Mutex m_activeInterventionsMutex;  ///< No other lock is acquired while this one is held.
+    std::shared_ptr<const ActiveInterventions> m_activeInterventions GOSSIP_GUARDED_BY(m_activeInterventionsMutex);
 };
 
 }  // namespace gossip

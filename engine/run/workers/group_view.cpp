@@ -18,14 +18,16 @@ namespace gossip {
 namespace {
 
 /// Clears WorkerRow::isScored for the Byzantine workers, unless no honest worker is alive.
-void excludeAttackers(const ActiveFaults& faults, std::vector<WorkerRow>& rows)
+void excludeAttackers(const ActiveInterventions& interventions, std::vector<WorkerRow>& rows)
 {
-    const auto isHonest = [&faults](const WorkerRow& row) { return row.alive && !faults.corruption(row.worker); };
+    const auto isHonest = [&interventions](const WorkerRow& row) {
+        return row.alive && !interventions.corruption(row.worker);
+    };
     if (std::ranges::none_of(rows, isHonest)) {
         return;
     }
     for (WorkerRow& row : rows) {
-        row.isScored = !faults.corruption(row.worker);
+        row.isScored = !interventions.corruption(row.worker);
     }
 }
 
@@ -103,7 +105,7 @@ bool GroupView::anyWorkerCanStep() const
 
 RunStatus GroupView::status(double nowS) const
 {
-    const Lock unchanged(m_shared.faultChangeMutex);
+    const Lock unchanged(m_shared.interventionChangeMutex);
     RunStatus status;
     status.steps = stepsDone();
     status.epochs = m_shared.epochsDone();
@@ -112,9 +114,9 @@ RunStatus GroupView::status(double nowS) const
         status.server = ServerStatus{isAlive(*server()), m_shared.network.waitingAtServer(nowS)};
     }
     status.islands = islands();
-    status.faults = activeFaults();
-    status.network = status.faults->network();
-    status.probability = status.faults->highestProbability();
+    status.interventions = activeInterventions();
+    status.network = status.interventions->network();
+    status.probability = status.interventions->highestProbability();
     if (!anyWorkerCanStep()) {
         status.standstillS = std::max(0.0, nowS - m_shared.lastProgressS.load());
     }
@@ -301,7 +303,7 @@ GroupSnapshot GroupView::snapshot(double nowS)
         }
         result.rows.push_back(row);
     }
-    excludeAttackers(*activeFaults(), result.rows);
+    excludeAttackers(*activeInterventions(), result.rows);
     // On the live clock, a worker may have crashed since the islands were computed.
     removeDeadWorkers(result.islands, result.rows);
     if (hasLocalSteps.has_value()) {

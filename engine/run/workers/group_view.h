@@ -64,7 +64,10 @@ public:
     [[nodiscard]] bool hasRunningAverages() const { return m_shared.scenario.usesRunningAverage(); }
     [[nodiscard]] const Network& network() const { return m_shared.network; }
     /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
-    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const { return m_shared.activeFaults(); }
+    [[nodiscard]] std::shared_ptr<const ActiveInterventions> activeInterventions() const
+    {
+        return m_shared.activeInterventions();
+    }
 
     [[nodiscard]] bool isLocal(int replica) const { return m_shared.placement.isLocal(replica); }
     [[nodiscard]] bool isAlive(int replica) const { return m_shared.at(replica).isAlive(); }

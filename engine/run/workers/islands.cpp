@@ -10,13 +10,13 @@ namespace gossip {
 
 namespace {
 
-bool isLinkOpen(const GroupState& shared, const ActiveFaults& faults, int from, int to)
+bool isLinkOpen(const GroupState& shared, const ActiveInterventions& interventions, int from, int to)
 {
     // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
     constexpr double kMaxUsableLoss = 0.958;
-    const NetworkSpec link = faults.link(from, to);
+    const NetworkSpec link = interventions.link(from, to);
     const bool isUsable = std::max(link.packetLoss, link.loss) <= kMaxUsableLoss;
-    return isUsable && !faults.isPartitionedBetween(from, to) && shared.receivesFrom(from, to) &&
+    return isUsable && !interventions.isPartitionedBetween(from, to) && shared.receivesFrom(from, to) &&
            shared.receivesFrom(to, from);
 }
 
@@ -27,7 +27,7 @@ public:
         : m_shared(shared),
           // A worker group has no clock, so the time of its latest step or message stands for the present.
           m_topology(shared.topologyAt(shared.lastProgressS)),
-          m_faults(shared.activeFaults()),
+          m_interventions(shared.activeInterventions()),
           m_living(std::size_t(shared.workers()))
     {
         for (int worker = 0; worker < shared.workers(); ++worker) {
@@ -42,14 +42,14 @@ public:
     [[nodiscard]] bool anyWorkerExchanges() const
     {
         const bool hasProbability = initialExchangeProbability(m_shared.scenario.protocol).has_value();
-        return m_shared.exchanges && (!hasProbability || m_faults->highestProbability() > 0.0);
+        return m_shared.exchanges && (!hasProbability || m_interventions->highestProbability() > 0.0);
     }
     /// Returns, per worker, whether it and the live worker \p start can reach each other.
     [[nodiscard]] std::vector<bool> mutuallyReachable(int start) const
     {
         std::vector<bool> there = search(start, Direction::forward);
         // Links may be directed, so an island is a strongly connected component.
-        if (!m_shared.server() && (!m_topology.isSymmetric() || m_faults->hasLinkFaults())) {
+        if (!m_shared.server() && (!m_topology.isSymmetric() || m_interventions->hasLinkFaults())) {
             const std::vector<bool> back = search(start, Direction::backward);
             std::transform(there.begin(), there.end(), back.begin(), there.begin(), std::logical_and<>());
         }
@@ -78,7 +78,7 @@ private:
         }
         return seen;
     }
-    [[nodiscard]] int sideOf(int worker) const { return m_faults->sides()[std::size_t(worker)]; }
+    [[nodiscard]] int sideOf(int worker) const { return m_interventions->sides()[std::size_t(worker)]; }
     [[nodiscard]] Neighbors partners(int worker, Direction direction) const
     {
         if (!m_shared.server()) {
@@ -101,17 +101,17 @@ private:
         if (m_shared.server()) {
             return isConnectedToServer(receiver);
         }
-        return isLinkOpen(m_shared, *m_faults, sender, receiver);
+        return isLinkOpen(m_shared, *m_interventions, sender, receiver);
     }
     [[nodiscard]] bool isConnectedToServer(int worker) const
     {
         const int server = *m_shared.server();
-        return m_shared.at(server).isAlive() && networkConnects(m_shared, *m_faults, worker, server);
+        return m_shared.at(server).isAlive() && networkConnects(m_shared, *m_interventions, worker, server);
     }
 
     const GroupState& m_shared;
     const Topology& m_topology;
-    std::shared_ptr<const ActiveFaults> m_faults;
+    std::shared_ptr<const ActiveInterventions> m_interventions;
     std::vector<bool> m_living;
     std::map<int, std::size_t> m_aliveCountBySide;  ///< Keyed by the side of the partition.
 };
@@ -143,14 +143,14 @@ std::vector<std::vector<int>> islandsOf(const GroupState& shared)
     return islands;
 }
 
-bool networkConnects(const GroupState& shared, const ActiveFaults& faults, int a, int b)
+bool networkConnects(const GroupState& shared, const ActiveInterventions& interventions, int a, int b)
 {
-    return isLinkOpen(shared, faults, a, b) && isLinkOpen(shared, faults, b, a);
+    return isLinkOpen(shared, interventions, a, b) && isLinkOpen(shared, interventions, b, a);
 }
 
 std::vector<std::vector<int>> networkComponentsOf(const GroupState& shared)
 {
-    const std::shared_ptr<const ActiveFaults> faults = shared.activeFaults();
+    const std::shared_ptr<const ActiveInterventions> interventions = shared.activeInterventions();
     std::vector<int> unplaced;
     for (const auto& replica : shared.replicas) {
         if (replica->isAlive()) {
@@ -162,7 +162,9 @@ std::vector<std::vector<int>> networkComponentsOf(const GroupState& shared)
         std::vector<int>& component = components.emplace_back(1, unplaced.back());
         unplaced.pop_back();
         for (std::size_t next = 0; next < component.size(); ++next) {
-            const auto isApart = [&](int other) { return !networkConnects(shared, *faults, component[next], other); };
+            const auto isApart = [&](int other) {
+                return !networkConnects(shared, *interventions, component[next], other);
+            };
             const auto reached = std::partition(unplaced.begin(), unplaced.end(), isApart);
             component.insert(component.end(), reached, unplaced.end());
             unplaced.erase(reached, unplaced.end());

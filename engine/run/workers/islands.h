@@ -14,7 +14,7 @@ std::vector<std::vector<int>> islandsOf(const GroupState& shared);
 
 /// Returns true if the network carries messages between the replicas \p a and \p b in both directions, whatever the
 /// topology and their states.
-bool networkConnects(const GroupState& shared, const ActiveFaults& faults, int a, int b);
+bool networkConnects(const GroupState& shared, const ActiveInterventions& interventions, int a, int b);
 
 /// Returns the groups of live replicas, including a server, that the network connects directly or through each other.
 std::vector<std::vector<int>> networkComponentsOf(const GroupState& shared);

@@ -97,7 +97,7 @@ void MessageRouter::onLost(RoutedMessage&& message, double nowS)
     // off. After a random loss, a retransmission will soon arrive. Only if the receiver is cut off could the wait be so
     // long that perishable weight had better return to the sender.
     const bool isCutOff =
-        !m_shared.at(message.to).isAlive() || !m_shared.activeFaults()->canDeliver(message.from, message.to);
+        !m_shared.at(message.to).isAlive() || !m_shared.activeInterventions()->canDeliver(message.from, message.to);
     const bool shouldReclaim = m_reliable && isCutOff && isWeightPerishable(message, nowS);
     if (shouldReclaim && reclaim(message, nowS)) {
         return;
@@ -268,7 +268,7 @@ bool MessageRouter::couldArrive(const RoutedMessage& message) const
 {
     const int to = receiverOf(message);
     return mayRetry(message, message.sentS) && m_shared.at(to).isAlive() &&
-           m_shared.activeFaults()->canDeliver(message.from, to);
+           m_shared.activeInterventions()->canDeliver(message.from, to);
 }
 
 /// The receiver in a placeholder may be outdated, so this looks up the parked message.

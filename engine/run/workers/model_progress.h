@@ -24,7 +24,8 @@ class ModelProgress {
 public:
     explicit ModelProgress(const GroupState& shared) : m_shared(shared), m_entries(shared.replicas.size()) {}
 
-    /// Credits the steps since the previous call. Call it before the faults change, with `faultChangeMutex` held.
+    /// Credits the steps since the previous call. Call it before the faults change, with `interventionChangeMutex`
+    /// held.
     void creditSteps();
     /// Records that \p replica runs again with the model of \p source, which may be the replica itself.
     void onRestart(int replica, int source);

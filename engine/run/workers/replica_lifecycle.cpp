@@ -28,62 +28,62 @@ ReplicaLifecycle::ReplicaLifecycle(GroupState& shared)
       m_progress(shared)
 {}
 
-ActiveFaults::Change ReplicaLifecycle::apply(const Command& command, double nowS, Outbox& outbox)
+ActiveInterventions::Change ReplicaLifecycle::apply(const InterventionCommand& command, double nowS, Outbox& outbox)
 {
-    if (const Fault* fault = std::get_if<Fault>(&command)) {
-        return injectFault(*fault, nowS, outbox);
+    if (const Intervention* intervention = std::get_if<Intervention>(&command)) {
+        return intervene(*intervention, nowS, outbox);
     }
-    return expire(std::get<EndFaults>(command).faultIds, nowS, outbox);
+    return expire(std::get<EndInterventions>(command).interventionIds, nowS, outbox);
 }
 
 /// Changes the active faults with \p mutate, which also logs the change, and then updates all replicas.
 /// \param revived  Replicas that rejoin even if they have diverged.
 template <class Mutate>
-ActiveFaults::Change ReplicaLifecycle::changeFaults(const Mutate& mutate, const std::vector<int>& revived, double nowS,
-                                                    Outbox& outbox)
+ActiveInterventions::Change ReplicaLifecycle::changeInterventions(const Mutate& mutate, const std::vector<int>& revived,
+                                                                  double nowS, Outbox& outbox)
 {
-    const Lock changing(m_shared.faultChangeMutex);
+    const Lock changing(m_shared.interventionChangeMutex);
     m_progress.creditSteps();
-    auto next = std::make_shared<ActiveFaults>(*m_shared.activeFaults());
-    ActiveFaults::Change change = mutate(*next);
+    auto next = std::make_shared<ActiveInterventions>(*m_shared.activeInterventions());
+    ActiveInterventions::Change change = mutate(*next);
     if (!change.isEmpty()) {
-        m_shared.setActiveFaults(std::move(next));
+        m_shared.setActiveInterventions(std::move(next));
     }
     // This is needed even if no fault has changed, because divergence is not a fault and reviving a replica ends none.
-    syncReplicasWithFaults(revived, nowS, outbox);
+    syncReplicasWithInterventions(revived, nowS, outbox);
     return change;
 }
 
-ActiveFaults::Change ReplicaLifecycle::injectFault(const Fault& fault, double nowS, Outbox& outbox)
+ActiveInterventions::Change ReplicaLifecycle::intervene(const Intervention& intervention, double nowS, Outbox& outbox)
 {
-    const auto mutate = [&](ActiveFaults& all) {
-        ActiveFaults::Change change = all.apply(fault, nowS);
+    const auto mutate = [&](ActiveInterventions& all) {
+        ActiveInterventions::Change change = all.apply(intervention, nowS);
         const std::uint64_t id = change.begun.empty() ? 0 : change.begun.front();
-        m_shared.listener.onEvent(makeFaultBeginEvent(fault, nowS, id));
+        m_shared.listener.onEvent(makeInterventionBeginEvent(intervention, nowS, id));
         return change;
     };
     std::vector<int> revived;
-    if (fault.kind == FaultKind::rejoin) {
-        revived = fault.workers;
+    if (intervention.kind == InterventionKind::rejoin) {
+        revived = intervention.workers;
     }
-    return changeFaults(mutate, revived, nowS, outbox);
+    return changeInterventions(mutate, revived, nowS, outbox);
 }
 
-ActiveFaults::Change ReplicaLifecycle::expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox)
+ActiveInterventions::Change ReplicaLifecycle::expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox)
 {
-    const auto end = [&](ActiveFaults& all) {
-        ActiveFaults::Change change = all.end(ids, nowS);
+    const auto end = [&](ActiveInterventions& all) {
+        ActiveInterventions::Change change = all.end(ids, nowS);
         for (const std::uint64_t id : change.ended) {
-            m_shared.listener.onEvent(makeFaultEndEvent(*all.find(id)));
+            m_shared.listener.onEvent(makeInterventionEndEvent(*all.find(id)));
         }
         return change;
     };
-    return changeFaults(end, {}, nowS, outbox);
+    return changeInterventions(end, {}, nowS, outbox);
 }
 
 void ReplicaLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
 {
-    const Lock changing(m_shared.faultChangeMutex);
+    const Lock changing(m_shared.interventionChangeMutex);
     m_isAway = isAway;
     if (isAway) {  // A process that joins late cannot know how its checkpoint compares with the others' models.
         for (const auto& replica : m_shared.replicas) {
@@ -96,13 +96,13 @@ void ReplicaLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
     const bool isSynchronous = findProtocol(m_shared.scenario.protocol.id)->barrier;
     const bool isAnyAlive = std::ranges::any_of(m_shared.replicas, [](const auto& each) { return each->isAlive(); });
     m_skipStateRequests = !isSynchronous && !isAnyAlive;
-    syncReplicasWithFaults({}, nowS, outbox);
+    syncReplicasWithInterventions({}, nowS, outbox);
     m_skipStateRequests = false;
 }
 
 void ReplicaLifecycle::discardModels(std::uint64_t outdatedRanks, double nowS)
 {
-    const Lock changing(m_shared.faultChangeMutex);
+    const Lock changing(m_shared.interventionChangeMutex);
     m_shared.outdatedRanks = outdatedRanks;
     for (const auto& replica : m_shared.replicas) {
         const Lock lock(replica->mutex);
@@ -117,22 +117,22 @@ void ReplicaLifecycle::discardModels(std::uint64_t outdatedRanks, double nowS)
 
 void ReplicaLifecycle::adoptModels(double nowS, Outbox& outbox)
 {
-    const Lock changing(m_shared.faultChangeMutex);
-    syncReplicasWithFaults({}, nowS, outbox);
+    const Lock changing(m_shared.interventionChangeMutex);
+    syncReplicasWithInterventions({}, nowS, outbox);
 }
 
 /// Crashes the live replicas that are now down, and rejoins those that no longer are or that can now catch up.
-void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox)
+void ReplicaLifecycle::syncReplicasWithInterventions(const std::vector<int>& revived, double nowS, Outbox& outbox)
 {
-    const std::shared_ptr<const ActiveFaults> faults = m_shared.activeFaults();
+    const std::shared_ptr<const ActiveInterventions> interventions = m_shared.activeInterventions();
     for (const auto& worker : m_shared.replicas) {
         if (!m_shared.placement.isLocal(worker->id)) {
             continue;
         }
-        const bool isDown = m_isAway || faults->isDown(worker->id);
+        const bool isDown = m_isAway || interventions->isDown(worker->id);
         {
             const Lock lock(worker->mutex);
-            applyFaultsTo(*worker, *faults, nowS);
+            applyInterventionsTo(*worker, *interventions, nowS);
             if (isDown && worker->state != ReplicaState::crashed) {
                 takeDown(*worker, ReplicaState::crashed, nowS);
             }
@@ -150,15 +150,16 @@ void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, d
 }
 
 /// Updates the replica's corruption and exchange probability, and informs its protocol.
-void ReplicaLifecycle::applyFaultsTo(Replica& worker, const ActiveFaults& faults, double nowS)
+void ReplicaLifecycle::applyInterventionsTo(Replica& worker, const ActiveInterventions& interventions, double nowS)
 {
     const bool wasCorrupt = worker.corruption.has_value();
-    worker.corruption = faults.corruption(worker.id);
+    worker.corruption = interventions.corruption(worker.id);
     if (wasCorrupt && !worker.corruption) {
         m_shared.inform(worker, {Notice::driftEnded}, nowS);
     }
     if (m_hasProbability) {
-        m_shared.inform(worker, {.kind = Notice::probabilitySet, .probability = faults.probability(worker.id)}, nowS);
+        m_shared.inform(worker, {.kind = Notice::probabilitySet, .probability = interventions.probability(worker.id)},
+                        nowS);
     }
 }
 
@@ -199,8 +200,8 @@ void ReplicaLifecycle::dropStaleModel(Replica& worker, double nowS)
     if (!worker.isAlive() || !m_progress.isBehind(worker.id)) {
         return;
     }
-    // Returning peers count, because this check runs only in syncReplicasWithFaults(), and is not repeated when such a
-    // peer completes its rejoin.
+    // Returning peers count, because this check runs only in syncReplicasWithInterventions(), and is not repeated when
+    // such a peer completes its rejoin.
     if (mostStepsInReach(worker, Sources::liveOrReturning) > m_progress.stepsOf(worker.id)) {
         takeDown(worker, ReplicaState::crashed, nowS);
         // Messages that are still on their way carry the stale model too. This makes their receivers refuse them; see
@@ -211,17 +212,18 @@ void ReplicaLifecycle::dropStaleModel(Replica& worker, double nowS)
 
 std::uint64_t ReplicaLifecycle::mostStepsInReach(const Replica& worker, Sources sources) const
 {
-    const std::shared_ptr<const ActiveFaults> faults = m_shared.activeFaults();
+    const std::shared_ptr<const ActiveInterventions> interventions = m_shared.activeInterventions();
     std::uint64_t most = m_progress.stepsOf(worker.id);
     for (const auto& peer : m_shared.replicas) {
         if (m_progress.stepsOf(peer->id) <= most) {
             continue;
         }
-        const bool isSource = !faults->isDown(peer->id) && (peer->isAlive() || sources == Sources::liveOrReturning);
+        const bool isSource =
+            !interventions->isDown(peer->id) && (peer->isAlive() || sources == Sources::liveOrReturning);
         // Receivers reject non-finite values, so a rejoiner that insisted on such a peer's model would ask forever.
-        const bool sendsUsableModels = faults->corruption(peer->id) != CorruptMode::nan;
+        const bool sendsUsableModels = interventions->corruption(peer->id) != CorruptMode::nan;
         if (isSource && sendsUsableModels && m_shared.mayAdoptFrom(worker, peer->id) &&
-            networkConnects(m_shared, *faults, worker.id, peer->id)) {
+            networkConnects(m_shared, *interventions, worker.id, peer->id)) {
             most = m_progress.stepsOf(peer->id);
         }
     }

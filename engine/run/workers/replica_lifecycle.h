@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/workers/command.h"
+#include "engine/run/workers/intervention_command.h"
 #include "engine/run/workers/model_progress.h"
 #include "engine/run/workers/replica_context.h"
 
@@ -26,9 +26,9 @@ public:
     /// Applies and logs a command.
     /// \return The faults that started and ended. The caller must later call expire() for those that started with a
     /// duration (`forS`).
-    ActiveFaults::Change apply(const Command& command, double nowS, Outbox& outbox);
+    ActiveInterventions::Change apply(const InterventionCommand& command, double nowS, Outbox& outbox);
     /// Immediately ends those of the faults \p ids that are still active, and returns which ended.
-    ActiveFaults::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
+    ActiveInterventions::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
     /// Handles a timed-out state request: if the replica is still rejoining, asks the next peer.
     void retryRejoin(const RejoinTicket& ticket, double nowS, Outbox& outbox);
 
@@ -62,11 +62,12 @@ private:
     enum class Sources { live, liveOrReturning };
 
     template <class Mutate>
-    ActiveFaults::Change changeFaults(const Mutate& mutate, const std::vector<int>& revived, double nowS,
-                                      Outbox& outbox);
-    ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
-    void syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
-    void applyFaultsTo(Replica& replica, const ActiveFaults& faults, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    ActiveInterventions::Change changeInterventions(const Mutate& mutate, const std::vector<int>& revived, double nowS,
+                                                    Outbox& outbox);
+    ActiveInterventions::Change intervene(const Intervention& intervention, double nowS, Outbox& outbox);
+    void syncReplicasWithInterventions(const std::vector<int>& revived, double nowS, Outbox& outbox);
+    void applyInterventionsTo(Replica& replica, const ActiveInterventions& interventions, double nowS)
+        GOSSIP_REQUIRES(replica.mutex);
     /// Stops a replica, moves its sum-weight to the ledger, and invalidates its step in progress.
     /// \return The sum-weight that the replica held, with its inbox.
     double takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);

@@ -2,9 +2,10 @@
 #include "engine/run/workers/worker_group.h"
 
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/interventions/intervention_state.h"
 #include "engine/exchange/network/event_format.h"
-#include "engine/exchange/network/fault_state.h"
 
+#include <cassert>
 #include <cmath>
 #include <memory>
 #include <string>
@@ -35,6 +36,8 @@ bool WorkerGroup::isCurrent(const StepTicket& ticket) const
 // - A worker's incarnation counts its crashes, so a ticket from before a crash no longer matches.
 std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& outbox)
 {
+    assert(id >= 0);
+    assert(id < m_shared.workers());
     Replica& worker = m_shared.at(id);
     ReplicaContext context(m_shared, worker, nowS, outbox);
     std::uint64_t incarnation = 0;
@@ -270,13 +273,13 @@ void WorkerGroup::serialize(Archive& archive)
     serializeInterval(archive);
     archive(m_shared.ledger, m_shared.network);
     archive.section("disturbances");
-    std::vector<FaultInstance> faults = m_shared.activeFaults()->all();
-    serializeFaultInstances(archive, faults, replicas, server().has_value());
+    std::vector<InterventionInstance> interventions = m_shared.activeInterventions()->all();
+    serializeInterventionInstances(archive, interventions, replicas, server().has_value());
     if (archive.isLoading()) {
         m_shared.lastProgressS = lastProgressS;
-        auto active = std::make_shared<ActiveFaults>(m_shared.scenario, server().has_value());
-        active->restore(std::move(faults));
-        m_shared.setActiveFaults(std::move(active));
+        auto active = std::make_shared<ActiveInterventions>(m_shared.scenario, server().has_value());
+        active->restore(std::move(interventions));
+        m_shared.setActiveInterventions(std::move(active));
     }
     for (const auto& replica : m_shared.replicas) {
         archive.section("worker " + std::to_string(replica->id));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/json/fault_format.h"
+#include "engine/core/json/intervention_format.h"
 #include "engine/core/json/value_format.h"
 #include "engine/core/spec/scenario.h"
 

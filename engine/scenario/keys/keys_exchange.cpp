@@ -90,7 +90,7 @@ bool usesTimeout(const Scenario& s)
     const bool retransmits = isReliable(s.network.delivery, s.protocol);
     // With any protocol, a worker that rejoins waits for the state of a peer. On several PCs, that needs no scheduled
     // crash, because a process can restart or join late.
-    const bool hasCrash = std::ranges::count(s.faults, FaultKind::crash, &Fault::kind) > 0;
+    const bool hasCrash = std::ranges::count(s.interventions, InterventionKind::crash, &Intervention::kind) > 0;
     return mayWait || retransmits || hasCrash || s.clock == Clock::distributed;
 }
 

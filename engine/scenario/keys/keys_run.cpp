@@ -80,9 +80,9 @@ Result<void> readSites(const Json& json, const std::string& path, Scenario& s)
     return store(groupsFormat(indicesFormat(s.workers.count - 1)).read(json, path), s.workers.groups);
 }
 
-Result<void> readFaultSchedule(const Json& json, const std::string& path, Scenario& s)
+Result<void> readInterventionSchedule(const Json& json, const std::string& path, Scenario& s)
 {
-    return store(faultsFormat(s.workers).read(json, path), s.faults);
+    return store(interventionsFormat(s.workers).read(json, path), s.interventions);
 }
 
 /// Replaces a step time that the new clock does not allow by that clock's default.
@@ -259,7 +259,8 @@ void addWorkersKeys(const Rows& rows)
 
 void addRunKeys(const Rows& rows)
 {
-    rows.custom("faults", readFaultSchedule, [](const Scenario& s) { return faultsFormat(s.workers).write(s.faults); })
+    rows.custom("faults", readInterventionSchedule,
+                [](const Scenario& s) { return interventionsFormat(s.workers).write(s.interventions); })
         .texts(GOSSIP_TEXT("Scheduled faults"));
     rows.choice("clock", GOSSIP_MEMBER(clock))
         .texts(GOSSIP_TEXT("Clock"),

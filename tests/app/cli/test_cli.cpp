@@ -312,7 +312,9 @@ void TestCli::aRunIsExportedAsCsvWithoutAnIncompleteLine()
     QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "killed", "--set", "stop.steps=4"}).code, 0);
     QFile metrics(QStringLiteral("killed/metrics.csv"));
     const QByteArray complete = contentOf(metrics.fileName());
-    QVERIFY(metrics.open(QIODevice::Append) && metrics.write("9.5,1") > 0 && metrics.flush());
+    QVERIFY(metrics.open(QIODevice::Append));
+    QVERIFY(metrics.write("9.5,1") > 0);
+    QVERIFY(metrics.flush());
     QCOMPARE(cli({"export", "killed", "table.csv"}).code, 0);
     QCOMPARE(contentOf(QStringLiteral("table.csv")), complete);
     QCOMPARE(cli({"export", "nowhere", "table.csv"}).code, 2);

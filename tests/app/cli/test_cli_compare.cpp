@@ -91,7 +91,8 @@ void TestCliCompare::aComparisonPrintsItsTableAndWritesItsFolder()
     QCOMPARE(shown.out, ended.out);
 
     const Ended changed = compare({at("out"), "--resume", "--set", "workers.count=3"});
-    QVERIFY2(changed.code == 2 && changed.err.contains("whose settings cannot be changed"), qPrintable(changed.err));
+    QVERIFY2(changed.code == 2, qPrintable(changed.err));
+    QVERIFY2(changed.err.contains("whose settings cannot be changed"), qPrintable(changed.err));
 }
 
 void TestCliCompare::aDryRunListsTheRunsAndWritesNothing()
@@ -147,7 +148,8 @@ void TestCliCompare::aFolderWithoutLocksIsRefused()
     environment.insert("LD_PRELOAD", GOSSIP_BIN_DIR "/no_file_locks.so");
     environment.insert("ASAN_OPTIONS", "verify_asan_link_order=0");
     const Ended ended = cli({"compare", at("nine.json"), "--out", at("out"), "--quiet"}, environment);
-    QVERIFY2(ended.code == 2 && ended.err.contains("without working file locks"), qPrintable(ended.err));
+    QVERIFY2(ended.code == 2, qPrintable(ended.err));
+    QVERIFY2(ended.err.contains("without working file locks"), qPrintable(ended.err));
     QVERIFY(!QDir(at("out/runs")).exists());
 }
 

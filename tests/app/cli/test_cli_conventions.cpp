@@ -85,7 +85,8 @@ void TestCliConventions::helpIsWrappedAndHasItsOwnCommand()
 {
     for (const QString name : {"", "run", "compare", "study", "join"}) {
         const Ended help = command("help " + name);
-        QVERIFY2(help.code == 0 && help.out.contains("Usage: gossiplab-cli " + name), qPrintable(help.out + help.err));
+        QVERIFY2(help.code == 0, qPrintable(help.out + help.err));
+        QVERIFY2(help.out.contains("Usage: gossiplab-cli " + name), qPrintable(help.out + help.err));
         QCOMPARE(help.out, command(name + " -h").out);
         QVERIFY2(widestLine(shell("COLUMNS=80 \"$0\" help " + name).out) <= 80, qPrintable(help.out));
     }
@@ -112,7 +113,8 @@ void TestCliConventions::aDryRunPrintsTheScenarioFromStandardInput()
 {
     const Ended dry = command("run - --dry-run --seed 7 < small.json");
     QVERIFY2(dry.code == 0, qPrintable(dry.err));
-    QVERIFY(dry.out.contains("\"seed\": 7") && dry.out.contains("stripes"));
+    QVERIFY(dry.out.contains("\"seed\": 7"));
+    QVERIFY(dry.out.contains("stripes"));
     QCOMPARE(command("run small.json --dry-run --seed 7 | \"$0\" run - --dry-run").out, dry.out);
     QCOMPARE(command("run small.json --dry-run --set training.batch=0").code, 2);
     QVERIFY(!QFile::exists("runs"));
@@ -166,7 +168,8 @@ void TestCliConventions::aDryRunOfAComparisonCountsItsRuns()
 {
     // A search begins with one setting of each variant and three seeds, and estimates the rest.
     const Ended dry = command("compare small.json --protocols gosgd,isolated --tune --dry-run -q");
-    QVERIFY2(dry.out.count("-lr") == 6 && dry.out.contains("\nand about 66 more runs"), qPrintable(dry.out + dry.err));
+    QVERIFY2(dry.out.count("-lr") == 6, qPrintable(dry.out + dry.err));
+    QVERIFY2(dry.out.contains("\nand about 66 more runs"), qPrintable(dry.out + dry.err));
     QVERIFY(dry.out.contains("\nRuns in total: 72\n"));
     QVERIFY(!QFile::exists("runs"));
 }
@@ -178,12 +181,16 @@ void TestCliConventions::shortOptionsWorkAndTablesFit()
     for (const QString line : {"run small.json -q -o a", "compare small.json --protocols gosgd,allreduce -j 2 -q -o b",
                                "compare - --jobs 2 -q -o c < file.json"}) {
         const Ended ended = command(line);
-        QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));
+        QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
         QVERIFY2(widestLine(ended.out) <= 120, qPrintable(ended.out));
     }
-    QVERIFY(QFile::exists("a/summary.json") && QFile::exists("b/runs.csv") && QFile::exists("c/runs.csv"));
+    QVERIFY(QFile::exists("a/summary.json"));
+    QVERIFY(QFile::exists("b/runs.csv"));
+    QVERIFY(QFile::exists("c/runs.csv"));
     const QString narrow = shell("COLUMNS=70 \"$0\" compare b").out;
-    QVERIFY2(narrow.contains("\nAll-reduce SGD  ") && widestLine(narrow) <= 70, qPrintable(narrow));
+    QVERIFY2(narrow.contains("\nAll-reduce SGD  "), qPrintable(narrow));
+    QVERIFY2(widestLine(narrow) <= 70, qPrintable(narrow));
 }
 
 void TestCliConventions::likelyMistakesAreExplained()
@@ -238,7 +245,8 @@ void TestCliConventions::optionsWithoutEffectAreRefused()
                                "models list --yes"}) {
         const Ended ended = command(line);
         const QString option = line.section(' ', -1).section('=', 0, 0);
-        QVERIFY2(ended.code == 2 && ended.err.contains(": " + option + " "), qPrintable(line + ": " + ended.err));
+        QVERIFY2(ended.code == 2, qPrintable(line + ": " + ended.err));
+        QVERIFY2(ended.err.contains(": " + option + " "), qPrintable(line + ": " + ended.err));
     }
     QCOMPARE(QDir().entryList({"x*"}), QStringList());
 }
@@ -277,7 +285,8 @@ void TestCliConventions::userDataAreNotRecordedAsABuiltInDataset()
     QCOMPARE(command("data parts -q --scenario ours.json").code, 0);
     QCOMPARE(command("run ours.json -q -o r --set stop.steps=4 --set model.id=softmax").code, 0);
     for (const char* file : {"ours.json", "r/scenario.json", "r/model.onnx"}) {
-        QVERIFY2(contentOf(file).contains("parts") && !contentOf(file).contains("fashion-mnist"), file);
+        QVERIFY2(contentOf(file).contains("parts"), file);
+        QVERIFY2(!contentOf(file).contains("fashion-mnist"), file);
     }
 }
 
@@ -327,7 +336,8 @@ void TestCliConventions::aStudyOnSeveralPcsRefusesToChangeItsRecipe()
     for (const QString line : {"study . --pcs 2 --set training.batch=32", "study . --pcs 2 --set model.init=a.onnx",
                                "study . --pcs 2 --set dataset.partition.kind=iid", "join --set model.id=mlp"}) {
         const Ended ended = command(line);
-        QVERIFY2(ended.code == 2 && ended.err.contains("fixed recipe"), qPrintable(line + ended.err));
+        QVERIFY2(ended.code == 2, qPrintable(line + ended.err));
+        QVERIFY2(ended.err.contains("fixed recipe"), qPrintable(line + ended.err));
     }
 }
 

@@ -58,7 +58,8 @@ void TestCliData::theReportListsWarningsFirst()
     QCOMPARE(ended.code, 0);
     QVERIFY2(ended.out.startsWith("our images: 200 images in 2 classes\n"), qPrintable(ended.out));
     const qsizetype warning = ended.out.indexOf("Brightness alone");
-    QVERIFY2(warning > 0 && warning < ended.out.indexOf("\nClass "), qPrintable(ended.out));
+    QVERIFY2(warning > 0, qPrintable(ended.out));
+    QVERIFY2(warning < ended.out.indexOf("\nClass "), qPrintable(ended.out));
     QVERIFY2(ended.out.contains("  - Are these folders sites? The folders \"A\", \"B\" count as sites."),
              qPrintable(ended.out));
     QVERIFY(ended.out.contains(": --set 'dataset.import.levels=[site,class]'\n"));
@@ -103,7 +104,9 @@ void TestCliData::aSettingReachesTheProposalOrIsRefused()
         rows += QByteArray::number(i * 37 % 23 + 0.5) + (i % 2 == 0 ? ",ok\n" : ",ng\n");
     }
     QFile table(m_folder->filePath("table.csv"));
-    QVERIFY(table.open(QIODevice::WriteOnly) && table.write(rows) > 0 && table.flush());
+    QVERIFY(table.open(QIODevice::WriteOnly));
+    QVERIFY(table.write(rows) > 0);
+    QVERIFY(table.flush());
     for (const auto& [data, setting] : {std::pair(m_data, "dataset.import.missing=drop"),
                                         {m_data, "network.server_ms=5"},
                                         {table.fileName(), "dataset.import.color=gray"}}) {
@@ -154,7 +157,8 @@ void TestCliData::theOptionsOfAQuestionAnswerItInAShell()
     shell.start("sh", {"-c", R"("$0" data "$1" )" + options, test::program(), data});
     QVERIFY(shell.waitForFinished(test::kProgramTimeoutMs));
     const QString answered = QString::fromUtf8(shell.readAllStandardOutput());
-    QVERIFY2(answered.contains("it's $HOME (good)") && !answered.contains("good_class"), qPrintable(answered));
+    QVERIFY2(answered.contains("it's $HOME (good)"), qPrintable(answered));
+    QVERIFY2(!answered.contains("good_class"), qPrintable(answered));
 }
 
 void TestCliData::manyChoicesEndWithThePatternOfTheOption()
@@ -175,8 +179,9 @@ void TestCliData::unusedColumnsAreShown()
 {
     QByteArray csv = "width,batch note,plant,result\n";
     for (int row = 0; row < 120; ++row) {
-        csv += QByteArray::number(row * row % 31) + ".5,n" + QByteArray::number(row % 5) +
-               (row % 2 == 0 ? ",A," : ",B,") + (row % 3 == 0 ? "NG\n" : "OK\n");
+        const char* const plant = row % 2 == 0 ? ",A," : ",B,";
+        csv += QByteArray::number(row * row % 31) + ".5,n" + QByteArray::number(row % 5) + plant +
+               (row % 3 == 0 ? "NG\n" : "OK\n");
     }
     user_files::write(m_folder->path(), {{"parts.csv", csv}});
     const test::Ended ended = run({"data", m_folder->filePath("parts.csv"), "--set", "dataset.import.site_column=plant",

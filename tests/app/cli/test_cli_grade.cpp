@@ -17,7 +17,8 @@ class TestCliGrade : public QObject {
     void handIn(const QString& name, const QByteArray& content)
     {
         QFile file(m_folder.filePath(name));
-        QVERIFY(QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly));
+        QVERIFY(QDir().mkpath(QFileInfo(file).path()));
+        QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(content);
     }
 
@@ -61,11 +62,12 @@ private Q_SLOTS:
         QCOMPARE(rows.size(), 10);
         for (const QString& name : rows.keys()) {
             const bool isGood = name == "good";
-            QVERIFY2(rows[name].startsWith(isGood ? "yes," : "no,") && rows[name].endsWith(',') == isGood,
-                     qPrintable(name));
+            QVERIFY2(rows[name].startsWith(isGood ? "yes," : "no,"), qPrintable(name));
+            QVERIFY2(rows[name].endsWith(',') == isGood, qPrintable(name));
         }
         QVERIFY(rows["greedy"].contains("It sends 600 messages, but the budget is 120."));
-        QVERIFY(rows["lazy"].contains("80 % is needed") && rows["easier"].contains("80 % is needed"));
+        QVERIFY(rows["lazy"].contains("80 % is needed"));
+        QVERIFY(rows["easier"].contains("80 % is needed"));
         QVERIFY(rows["lucky"].contains("not the second one"));
         QVERIFY(rows["typo"].contains("Line 2"));
     }
@@ -106,7 +108,8 @@ private Q_SLOTS:
     {
         const auto refuses = [](const QStringList& arguments, const char* words) {
             const Ended ended = cli(QStringList{"grade"} + arguments);
-            QVERIFY2(ended.code == 2 && ended.err.contains(words), qPrintable(ended.err));
+            QVERIFY2(ended.code == 2, qPrintable(ended.err));
+            QVERIFY2(ended.err.contains(words), qPrintable(ended.err));
         };
         refuses({"08-rule", m_folder.path()}, "08-rule/budget");
         refuses({"08-rule/read", m_folder.path()}, "not an exercise");
@@ -122,7 +125,8 @@ private Q_SLOTS:
             QSKIP("Reading the answer key back needs a build with Qt, and pdftotext (poppler-utils)");
         }
         const QString text = runProgram("pdftotext", {"-raw", key, "-"}).out.simplified();
-        QVERIFY(text.contains("Model answer:") && text.contains("(used in the lesson)"));
+        QVERIFY(text.contains("Model answer:"));
+        QVERIFY(text.contains("(used in the lesson)"));
     }
 };
 

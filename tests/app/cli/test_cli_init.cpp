@@ -85,13 +85,13 @@ private Q_SLOTS:
             return (ended.out + ended.err).simplified();
         };
         const QString swapped = outputFor("10", "2");
-        QVERIFY2(swapped.contains("before training: 0") && swapped.contains(R"(order of classes: "2", "10")") &&
-                     swapped.contains("class-order"),
-                 qPrintable(swapped));
+        QVERIFY2(swapped.contains("before training: 0"), qPrintable(swapped));
+        QVERIFY2(swapped.contains(R"(order of classes: "2", "10")"), qPrintable(swapped));
+        QVERIFY2(swapped.contains("class-order"), qPrintable(swapped));
         const QString matching = outputFor("a", "b");
-        QVERIFY2(matching.contains("before training: 100") && matching.contains(R"(order of classes: "a", "b")") &&
-                     !matching.contains("class-order"),
-                 qPrintable(matching));
+        QVERIFY2(matching.contains("before training: 100"), qPrintable(matching));
+        QVERIFY2(matching.contains(R"(order of classes: "a", "b")"), qPrintable(matching));
+        QVERIFY2(!matching.contains("class-order"), qPrintable(matching));
     }
 
     void pyTorchComputesTheSame_data()

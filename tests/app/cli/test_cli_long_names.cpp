@@ -40,7 +40,8 @@ void TestCliLongNames::hostileNames()
     const test::Ended trained = test::cli({"run", scenario, "--out", run, "--set", "stop.steps=3", "--set",
                                            "model.id=softmax", "--set", "dataset.import.size=[8,8]"},
                                           environment);
-    QVERIFY2(data.code == 0 && trained.code == 0, qPrintable(data.err + trained.err));
+    QVERIFY2(data.code == 0, qPrintable(data.err + trained.err));
+    QVERIFY2(trained.code == 0, qPrintable(data.err + trained.err));
     for (const QString& output : {data.out, trained.out}) {
         const QStringList lines = output.mid(output.indexOf("\nClass ") + 1).split('\n').mid(0, names.size() + 1);
         QSet<QString> shown;
@@ -53,7 +54,9 @@ void TestCliLongNames::hostileNames()
     }
     const test::Ended predicted = test::cli({"predict", run + "/model.onnx", folder.filePath("data"), "--csv"});
     for (const QString& csv : {QString::fromUtf8(test::contentOf(folder.filePath("a.csv"))), predicted.out}) {
-        QVERIFY(csv.contains("-2+3") && !csv.contains(",-2+3") && !csv.contains("\n-2+3"));
+        QVERIFY(csv.contains("-2+3"));
+        QVERIFY(!csv.contains(",-2+3"));
+        QVERIFY(!csv.contains("\n-2+3"));
     }
 }
 

@@ -71,10 +71,12 @@ void TestCliModels::mistakesAreExplained()
     for (const QString line :
          {"remove", "download resnet20", "download dinov2-small file", "download --json", "install"}) {
         const Ended ended = shell("\"$0\" models " + line);
-        QVERIFY2(ended.code == 2 && !ended.err.isEmpty(), qPrintable(line));
+        QVERIFY2(ended.code == 2, qPrintable(line));
+        QVERIFY2(!ended.err.isEmpty(), qPrintable(line));
     }
     const Ended wrong = cli({"models", "install", "dinov2-small", m_server->weightsFile()});
-    QVERIFY2(wrong.code == 1 && wrong.err.contains("is not the file of DINOv2-small"), qPrintable(wrong.err));
+    QVERIFY2(wrong.code == 1, qPrintable(wrong.err));
+    QVERIFY2(wrong.err.contains("is not the file of DINOv2-small"), qPrintable(wrong.err));
     QCOMPARE(m_server->requests(), "");
 }
 
@@ -94,12 +96,14 @@ void TestCliModels::aTerminalUserIsAskedFirst()
         QSKIP("No terminal can be created with script");
     }
     const Ended declined = downloadOnTerminal("n");
-    QVERIFY2(declined.code == 1 && declined.out.contains("Apache-2.0") && declined.out.contains("[y/N]"),
-             qPrintable(declined.out));
+    QVERIFY2(declined.code == 1, qPrintable(declined.out));
+    QVERIFY2(declined.out.contains("Apache-2.0"), qPrintable(declined.out));
+    QVERIFY2(declined.out.contains("[y/N]"), qPrintable(declined.out));
     QCOMPARE(m_server->requests(), "");
     QVERIFY(downloadOnTerminal("Y").out.contains("HTTP status 404"));
     const Ended unasked = downloadOnTerminal("n", "--yes");
-    QVERIFY2(unasked.out.contains("HTTP status 404") && !unasked.out.contains("[y/N]"), qPrintable(unasked.out));
+    QVERIFY2(unasked.out.contains("HTTP status 404"), qPrintable(unasked.out));
+    QVERIFY2(!unasked.out.contains("[y/N]"), qPrintable(unasked.out));
 }
 
 void TestCliModels::ctrlCCancels()

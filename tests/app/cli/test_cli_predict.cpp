@@ -245,8 +245,8 @@ void TestCliPredict::tableRowsArePredicted()
     QByteArray csv = "width,colour,class\n";
     for (int i = 0; i < 400; ++i) {
         const int width = i * 37 % 400;
-        csv +=
-            QByteArray::number(width / 10.0) + (i % 3 == 0 ? ",red," : ",blue,") + (width < 200 ? "good\n" : "bad\n");
+        const char* const color = i % 3 == 0 ? ",red," : ",blue,";
+        csv += QByteArray::number(width / 10.0) + color + (width < 200 ? "good\n" : "bad\n");
     }
     write(QStringLiteral("train.csv"), csv);
     DatasetSpec spec;
@@ -268,13 +268,15 @@ void TestCliPredict::tableRowsArePredicted()
     QCOMPARE(odd.code, 1);
     QVERIFY2(odd.err.contains(QStringLiteral("1 of 3 rows could not be classified")), qPrintable(odd.err));
     QCOMPARE(linesOf(odd).size(), 2);
-    QVERIFY2(linesOf(odd)[0].contains(QStringLiteral("? ")) && linesOf(odd)[0].contains(QStringLiteral("is missing")),
-             qPrintable(odd.out));
+    QVERIFY2(linesOf(odd)[0].contains(QStringLiteral("? ")), qPrintable(odd.out));
+    QVERIFY2(linesOf(odd)[0].contains(QStringLiteral("is missing")), qPrintable(odd.out));
     QVERIFY2(linesOf(odd)[1].startsWith(QStringLiteral("OK  good")), qPrintable(odd.out));
     const QJsonArray answers =
         QJsonDocument::fromJson(cli({"predict", model, "odd.csv", "--json"}).out.toUtf8())["answers"].toArray();
-    QVERIFY(answers[0].toObject().contains("error") && !answers[0].toObject().contains("verdict"));
-    QVERIFY(answers[1].toObject().contains("warning") && !answers[2].toObject().contains("warning"));
+    QVERIFY(answers[0].toObject().contains("error"));
+    QVERIFY(!answers[0].toObject().contains("verdict"));
+    QVERIFY(answers[1].toObject().contains("warning"));
+    QVERIFY(!answers[2].toObject().contains("warning"));
     QVERIFY(answers[1].toObject()["verdict"].toString().endsWith(QLatin1Char('?')));
     QVERIFY(linesOf(cli({"predict", model, "odd.csv", "--csv"}))[2].contains(QStringLiteral("?,")));
     write(QStringLiteral("logs/a.csv"), "width,colour\n# first lot\n2,red\n39,red\n3,blue\nAverage,\n");
@@ -282,8 +284,8 @@ void TestCliPredict::tableRowsArePredicted()
     QCOMPARE(linesOf(logged).size(), 3);
     QVERIFY2(logged.err.contains(QStringLiteral("2 of 5 rows could not be classified")), qPrintable(logged.err));
     const Ended strict = cli({"predict", model, "new.csv", "--threshold", "-1000", "--quiet"});
-    QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) && strict.out.contains(QStringLiteral(" score ")),
-             qPrintable(strict.out));
+    QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")), qPrintable(strict.out));
+    QVERIFY2(strict.out.contains(QStringLiteral(" score ")), qPrintable(strict.out));
     QVERIFY(linesOf(cli({"predict", model, "new.csv", "--threshold", "-1000", "--csv"}))[1].contains(",bad,"));
     const Ended image = cli({"predict", model, "images/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);

@@ -338,7 +338,8 @@ void TestCliProcess::tasksThatMpiHasNotConnectedAreRefused()
         const QStringList command{"run", "averaging", "--set", "stop.steps=8", "-o", dir.filePath("run")};
         const Ended refused = cli(command, environment);
         QCOMPARE(refused.code, 2);
-        QVERIFY(refused.err.contains("OpenMPI's mpirun") && refused.err.contains("--no-mpi"));
+        QVERIFY(refused.err.contains("OpenMPI's mpirun"));
+        QVERIFY(refused.err.contains("--no-mpi"));
         QCOMPARE(cli(command + QStringList{"--no-mpi"}, environment).code, 0);
     }
 }

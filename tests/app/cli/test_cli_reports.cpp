@@ -61,11 +61,12 @@ void TestCliReports::initTestCase()
 void TestCliReports::aServerMakesReportsInBothLanguages()
 {
     const QString pdf = m_folder.filePath(QStringLiteral("pdf.pdf"));
-    const auto languageWith = [&](const QStringList& options, const char* system) {
+    const auto languageWith = [&](const QStringList& options, const char* system) -> QString {
         const Ended made = cli(QStringList{QStringLiteral("export"), m_run, pdf} + options, server(system));
-        return made.code != 0 || !made.err.isEmpty()   ? made.err
-               : contentOf(pdf).contains("/Lang (ja)") ? QStringLiteral("ja")
-                                                       : QStringLiteral("en");
+        if (made.code != 0 || !made.err.isEmpty()) {
+            return made.err;
+        }
+        return contentOf(pdf).contains("/Lang (ja)") ? QStringLiteral("ja") : QStringLiteral("en");
     };
     QCOMPARE(languageWith({}, "C"), QStringLiteral("en"));
     QCOMPARE(languageWith({}, "ja_JP.UTF-8"), QStringLiteral("ja"));
@@ -84,7 +85,8 @@ void TestCliReports::aMissingJapaneseFontIsAnError()
     latinOnly.insert("FONTCONFIG_FILE", fonts.fileName());
     const QString pdf = m_folder.filePath("boxes.pdf");
     const Ended refused = cli({"export", m_run, pdf, "--language", "ja"}, latinOnly);
-    QVERIFY2(refused.code > 0 && refused.err.contains("fonts-noto-cjk"), qPrintable(refused.err));
+    QVERIFY2(refused.code > 0, qPrintable(refused.err));
+    QVERIFY2(refused.err.contains("fonts-noto-cjk"), qPrintable(refused.err));
     QVERIFY(!QFile::exists(pdf));
     QCOMPARE(cli({"export", m_run, pdf, "--language", "en"}, latinOnly).code, 0);
     QCOMPARE(cli({"export", m_run, pdf, "--language", "ja"}, server("C")).code, 0);
@@ -96,7 +98,8 @@ void TestCliReports::aMissingJapaneseFontIsAnError()
             .code,
         0);
     const Ended english = cli({"export", titled, pdf, "--language", "en"}, latinOnly);
-    QVERIFY2(english.code > 0 && english.err.contains("fonts-noto-cjk"), qPrintable(english.err));
+    QVERIFY2(english.code > 0, qPrintable(english.err));
+    QVERIFY2(english.err.contains("fonts-noto-cjk"), qPrintable(english.err));
 }
 
 void TestCliReports::aComparisonsFolderGivesAReport()

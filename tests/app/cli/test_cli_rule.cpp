@@ -38,18 +38,21 @@ void TestCliRule::initTestCase()
           {"none.json", R"({"schema_version": 1})"},
           {"typo.lua", "n = 0\nn += 1"}}) {
         QFile file(at(name));
-        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) > 0);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        QVERIFY(file.write(content) > 0);
     }
 }
 
 void TestCliRule::aRuleFromWindowsRunsAndPrints()
 {
     const Ended ended = cli({"run", "averaging", "--rule", at("alice.lua"), "--set", "stop.steps=16", "-o", at("run")});
-    QVERIFY2(ended.code == 0 && ended.err.contains("worker 3: hello 3\n"), qPrintable(ended.err));
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QVERIFY2(ended.err.contains("worker 3: hello 3\n"), qPrintable(ended.err));
     QVERIFY(contentOf(at("run/scenario.json")).contains("-- By Alice\\nfunction"));
 
     const Ended failed = cli({"run", "averaging", "--rule", at("bob.lua"), "-o", at("failed")});
-    QVERIFY2(failed.code == 1 && failed.err.contains("Line 2 of the rule"), qPrintable(failed.err));
+    QVERIFY2(failed.code == 1, qPrintable(failed.err));
+    QVERIFY2(failed.err.contains("Line 2 of the rule"), qPrintable(failed.err));
     QCOMPARE(jsonFile(at("failed/summary.json"))["rule_line"].toInt(), 2);
 }
 
@@ -57,7 +60,8 @@ void TestCliRule::badInputIsRefusedBeforeAnythingRuns()
 {
     const auto refuses = [](const QStringList& arguments, const char* words) {
         const Ended ended = cli(arguments + QStringList{"--dry-run"});
-        QVERIFY2(ended.code == 2 && ended.err.contains(words), qPrintable(ended.err));
+        QVERIFY2(ended.code == 2, qPrintable(ended.err));
+        QVERIFY2(ended.err.contains(words), qPrintable(ended.err));
     };
     refuses({"run", "averaging", "--rule", at("typo.lua")}, "typo.lua: Line 2");
     refuses({"run", "averaging", "--rule", at("missing.lua")}, "cannot be read");
@@ -75,7 +79,8 @@ void TestCliRule::rulesAreComparedUnderTheirNamesEvenIfOneFails()
     const Ended ended =
         cli({"compare", "averaging", "--rule", at("typo.lua"), at("alice.lua"), at("bob.lua"), at("carol.JSON"),
              "--protocols", "gosgd", "--seeds", "1", "--set", "stop.steps=80", "-o", at("marks")});
-    QVERIFY2(ended.code == 0 && ended.out.contains("bob gets no verdict. Line 2"), qPrintable(ended.out + ended.err));
+    QVERIFY2(ended.code == 0, qPrintable(ended.out + ended.err));
+    QVERIFY2(ended.out.contains("bob gets no verdict. Line 2"), qPrintable(ended.out + ended.err));
     for (const char* words : {"typo gets no verdict. Line 2", "carol gets no verdict. Line 1", "Messages", "failed"}) {
         QVERIFY2(ended.out.contains(words), qPrintable(ended.out));
     }
@@ -98,8 +103,8 @@ void TestCliRule::filesWithoutARuleAreNamedAndLeftOut()
     const Ended ended = cli({"compare", "averaging", "--rule", at("essay.pdf"), at("alice.lua"), m_folder.path(),
                              "--seeds", "1", "--set", "stop.steps=80", "-o", at("class")});
     for (const Ended& shown : {ended, cli({"compare", at("class")})}) {
-        QVERIFY2(shown.code == 0 && shown.out.simplified().contains("essay.pdf is left out"),
-                 qPrintable(shown.out + shown.err));
+        QVERIFY2(shown.code == 0, qPrintable(shown.out + shown.err));
+        QVERIFY2(shown.out.simplified().contains("essay.pdf is left out"), qPrintable(shown.out + shown.err));
     }
     QVERIFY(contentOf(at("class/runs.csv")).contains("alice,"));
     QCOMPARE(cli({"compare", "averaging", "--rule", at("essay.pdf"), "--dry-run"}).code, 2);
@@ -111,9 +116,11 @@ void TestCliRule::aStepOfAnInvalidLessonGivesTheReason()
     QVERIFY(QFile::copy(at("none.json"), at("lesson/scenario.json")));
     QVERIFY(QFile::copy(at("none.json"), at("lesson/lesson.json")));
     const Ended invalid = cli({"run", at("lesson/first"), "--dry-run"});
-    QVERIFY2(invalid.code == 2 && invalid.err.contains("lesson.json: steps"), qPrintable(invalid.err));
+    QVERIFY2(invalid.code == 2, qPrintable(invalid.err));
+    QVERIFY2(invalid.err.contains("lesson.json: steps"), qPrintable(invalid.err));
     const Ended mistyped = cli({"run", "08-rule/atack", "--dry-run"});
-    QVERIFY2(mistyped.code == 2 && mistyped.err.contains("attack"), qPrintable(mistyped.err));
+    QVERIFY2(mistyped.code == 2, qPrintable(mistyped.err));
+    QVERIFY2(mistyped.err.contains("attack"), qPrintable(mistyped.err));
 }
 
 QTEST_GUILESS_MAIN(TestCliRule)

@@ -49,7 +49,8 @@ private:
     void write(const QString& name, const QByteArray& content) const
     {
         QFile file(at(name));
-        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) > 0);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        QVERIFY(file.write(content) > 0);
     }
     /// Runs \p command on the digits, into a folder of the same name.
     [[nodiscard]] Ended onDigits(const QString& command, const QStringList& options) const
@@ -77,7 +78,8 @@ void TestCliShortfalls::aStalledRunWaitsForTheRestOfItsTime()
 
     const Ended live = onDigits("run", {"--set", "protocol.id=allreduce", "--set", crash, "--set", "clock=live"});
     const QJsonObject summary = jsonFile(at("run/summary.json"));
-    QVERIFY2(summary["outcome"] == "stalled" && summary["waited_s"][0].toDouble() > 1.0, qPrintable(live.out));
+    QVERIFY2(summary["outcome"] == "stalled", qPrintable(live.out));
+    QVERIFY2(summary["waited_s"][0].toDouble() > 1.0, qPrintable(live.out));
     QCOMPARE(summary["final"]["time_s"].toDouble(), 4.0);
 }
 

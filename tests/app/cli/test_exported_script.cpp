@@ -190,7 +190,9 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
 
 void TestExportedScript::aModelWithABackboneIsSelfContained()
 {
-    QVERIFY(QDir().mkpath("canary") && QDir().mkpath("parts/dim") && QDir().mkpath("parts/lit"));
+    QVERIFY(QDir().mkpath("canary"));
+    QVERIFY(QDir().mkpath("parts/dim"));
+    QVERIFY(QDir().mkpath("parts/lit"));
     RandomStream random(1, RandomPurpose::noise, 0);
     for (int i = 0; i < 40; ++i) {
         QByteArray image = "P5 24 18 255\n";
@@ -211,7 +213,8 @@ void TestExportedScript::aModelWithABackboneIsSelfContained()
                                 "compare", "--set", "dataset.path=parts", "--set", setting});
     QVERIFY2(compared.code == 0, qPrintable(compared.err));
     const QString head = QDirIterator("compare", {"model.onnx"}, QDir::Files, QDirIterator::Subdirectories).next();
-    QVERIFY(QFileInfo::exists(head) && !QFileInfo::exists(head + ".py"));
+    QVERIFY(QFileInfo::exists(head));
+    QVERIFY(!QFileInfo::exists(head + ".py"));
     QCOMPARE(cli({"predict", head, "parts"}).code, 0);
     QCOMPARE(cli({"export", QFileInfo(head).path(), "compared.onnx", "--fixed-size"}).code, 0);
     QVERIFY(QFileInfo("compared.onnx").size() - QFileInfo(head).size() > QFileInfo(backbone).size() / 4);
@@ -219,7 +222,8 @@ void TestExportedScript::aModelWithABackboneIsSelfContained()
     QVERIFY(QFile::remove(backbone));
     QVERIFY(cli({"predict", head, "parts"}).err.contains("holds only the head"));
     for (const QString model : {"single/model.onnx", "compared.onnx"}) {
-        QVERIFY(!test::contentOf(model).contains("canary") && !test::contentOf(model + ".json").contains("canary"));
+        QVERIFY(!test::contentOf(model).contains("canary"));
+        QVERIFY(!test::contentOf(model + ".json").contains("canary"));
         Answers answers;
         compareWithPredict(model, "parts", 40, answers);
         for (const QString& file : answers.keys()) {

@@ -303,7 +303,8 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
 
     model.patches()->backboneSource = weights;
     const test::Ended refused = runModel();
-    QVERIFY2(refused.code == 1 && refused.err.contains("ExportTheModelWithGossipLab"), qPrintable(refused.err));
+    QVERIFY2(refused.code == 1, qPrintable(refused.err));
+    QVERIFY2(refused.err.contains("ExportTheModelWithGossipLab"), qPrintable(refused.err));
 }
 
 QTEST_GUILESS_MAIN(TestOnnxRuntime)

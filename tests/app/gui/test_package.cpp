@@ -204,7 +204,8 @@ void TestPackage::theServiceIsValidAndItsCommandWorks()
     const Ended node = shell(QStringLiteral("cd \"$0\"; export XDG_DATA_HOME=$0/new; "
                                             "eval bin/$(sed -n 's/^ExecStart=//p' lib/systemd/system/*.service)"),
                              m_folder.path());
-    QVERIFY2(node.code == 2 && node.err.contains(QStringLiteral("code")), qPrintable(node.err));
+    QVERIFY2(node.code == 2, qPrintable(node.err));
+    QVERIFY2(node.err.contains(QStringLiteral("code")), qPrintable(node.err));
 
     if (QStandardPaths::findExecutable(QStringLiteral("systemd-analyze")).isEmpty()) {
         QSKIP("systemd is not installed");
@@ -213,7 +214,8 @@ void TestPackage::theServiceIsValidAndItsCommandWorks()
         shell(QStringLiteral("cd \"$0\"; sed \"s|^ExecStart=|&$0/bin/|\" lib/systemd/system/*.service >node.service; "
                              "systemd-analyze verify --man=no ./node.service"),
               m_folder.path());
-    QVERIFY2(verified.code == 0 && !verified.err.contains(QStringLiteral("node.service")), qPrintable(verified.err));
+    QVERIFY2(verified.code == 0, qPrintable(verified.err));
+    QVERIFY2(!verified.err.contains(QStringLiteral("node.service")), qPrintable(verified.err));
 }
 
 void TestPackage::theMimeTypeMatchesOnlyScenarioFiles()

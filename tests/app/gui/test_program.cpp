@@ -77,7 +77,8 @@ void TestProgram::helpAndVersionNeedNoDisplay()
     for (const char* option : {"--help", "--version"}) {
         const Ended ended =
             shell(QStringLiteral("env -u DISPLAY QT_QPA_PLATFORM=xcb \"$0\" ") + QLatin1String(option), m_window);
-        QVERIFY2(ended.code == 0 && ended.out.contains(QStringLiteral("gossiplab")), qPrintable(ended.err));
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));
+        QVERIFY2(ended.out.contains(QStringLiteral("gossiplab")), qPrintable(ended.err));
     }
 }
 

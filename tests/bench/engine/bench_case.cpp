@@ -29,9 +29,13 @@ DatasetPtr makeRandomDataset(const BenchCase& subject, int train, int test)
 {
     auto data = std::make_shared<Dataset>();
     data->id = "random";
-    data->shape = subject.model == kLenet5.model       ? ImageShape{1, 28, 28}
-                  : subject.model == kCompactCnn.model ? ImageShape{1, 64, 64}
-                                                       : ImageShape{3, 32, 32};
+    if (subject.model == kLenet5.model) {
+        data->shape = ImageShape{1, 28, 28};
+    } else if (subject.model == kCompactCnn.model) {
+        data->shape = ImageShape{1, 64, 64};
+    } else {
+        data->shape = ImageShape{3, 32, 32};
+    }
     for (int i = 0; i < kClasses; ++i) {
         data->classNames.push_back(std::to_string(i));
     }

@@ -165,7 +165,8 @@ void TestBuiltinDatasets::aValidationSetIsHeldOutFromTheTrainingImages()
     QCOMPARE(whole->validation.count(), std::size_t(0));
     spec.split.validationShare = 0.25;
     const DatasetPtr data = *datasets::load(spec);
-    QVERIFY(data->test.pixels == whole->test.pixels && data->test.labels == whole->test.labels);
+    QVERIFY(data->test.pixels == whole->test.pixels);
+    QVERIFY(data->test.labels == whole->test.labels);
 
     const auto samplesOf = [size = data->shape.size()](const LabeledSamples& split) {
         std::multiset<std::tuple<int, int, QByteArray>> samples;

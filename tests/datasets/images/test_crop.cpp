@@ -48,12 +48,14 @@ private Q_SLOTS:
             const DecodedImages uncropped = decoded(whole, options);  // The cache must not answer with these.
             options.crop = {0.25, 0.1, 0.5, 1.0};
             const DecodedImages actual = decoded(whole, options);
-            QVERIFY(actual.shape == expected.shape && actual.pixels == expected.pixels);
+            QVERIFY(actual.shape == expected.shape);
+            QVERIFY(actual.pixels == expected.pixels);
             QCOMPARE(actual.metadata[1].width, 30);
             QCOMPARE(actual.metadata[1].brightness, expected.metadata[1].brightness);
             QCOMPARE(actual.metadata[1].contentHash, uncropped.metadata[1].contentHash);
             const auto predicted = applyPreprocessing(actual.preprocessing, bytesOf(contents[0]));
-            QVERIFY(predicted && std::ranges::equal(*predicted, std::span(actual.pixels).first(actual.shape.size())));
+            QVERIFY(predicted);
+            QVERIFY(std::ranges::equal(*predicted, std::span(actual.pixels).first(actual.shape.size())));
         }
     }
 
@@ -64,7 +66,8 @@ private Q_SLOTS:
         photograph.scanLine(1995)[6] = 0;  // Turning it clockwise moves this pixel to row 6 and column 4.
         const auto file = bytesOf(images::withExifOrientation(written(photograph, "jpeg"), 6));
         const auto corner = processImage(file, {15, 10}, ImportFit::stretch, {0.0, 0.0, 0.005, 0.005});
-        QVERIFY(corner && corner->scaled.values[6 * 10 + 4] < 10.0F);
+        QVERIFY(corner);
+        QVERIFY(corner->scaled.values[6 * 10 + 4] < 10.0F);
         QCOMPARE(corner->metadata.contentHash, processImage(file, {8, 8}, ImportFit::pad)->metadata.contentHash);
     }
 
@@ -72,7 +75,9 @@ private Q_SLOTS:
     {
         const auto file = bytesOf(written(colourful(9, 9), "png"));
         const auto image = processImage(file, {4, 4}, ImportFit::pad, {0.999, 0.0, 1.0, 0.001});
-        QVERIFY(image && image->metadata.width == 1 && image->metadata.height == 1);
+        QVERIFY(image);
+        QVERIFY(image->metadata.width == 1);
+        QVERIFY(image->metadata.height == 1);
     }
 
     void theSampleIsMappedBackToTheOriginal()

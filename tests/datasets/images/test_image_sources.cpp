@@ -73,8 +73,8 @@ QString listingTextOf(const ImageManifest& source)
     QStringList lines;
     for (const datasets::Sample& sample : source.manifest.samples) {
         const std::string labels = sample.foundClass + (sample.site.empty() ? "" : ", " + sample.site);
-        lines << QString::fromStdString(sample.name + ": " +
-                                        (sample.isUsable() ? labels : "- " + sample.reason.str())) +
+        const std::string description = sample.isUsable() ? labels : "- " + sample.reason.str();
+        lines << QString::fromStdString(sample.name + ": " + description) +
                      (sample.givenSplit && sample.isUsable() ? splits.at(int(*sample.givenSplit)) : QString());
     }
     return lines.join(QLatin1Char('\n'));
@@ -137,9 +137,10 @@ void TestImageSources::tablesAreToldFromImages()
                                    {"alone/list.csv", "file,width,result\n1.png,1.5,ok\n"}});
     const auto summaryOf = [this](const char* name) {
         const auto source = datasets::openSource(at(name).toStdString(), {});
-        return !source
-                   ? QString::fromStdString(source.error().str())
-                   : QString(source->holdsImages ? "%1 images" : "%1 tables").arg(source->tree->listing().files.size());
+        if (!source) {
+            return QString::fromStdString(source.error().str());
+        }
+        return QString(source->holdsImages ? "%1 images" : "%1 tables").arg(source->tree->listing().files.size());
     };
     QCOMPARE(summaryOf("data/sites"), "2 tables");
     QCOMPARE(summaryOf("data/sites/A.csv"), "1 tables");
@@ -449,7 +450,8 @@ void TestImageSources::permissionErrorsAreReported()
     QCOMPARE(listingTextOf(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok"));
     QVERIFY(tree);
     const auto warning = datasets::findUnusedFiles((*tree)->listing());
-    QVERIFY(warning && warning->serious);
+    QVERIFY(warning);
+    QVERIFY(warning->serious);
     QCOMPARE(QString::fromStdString(warning->text.str()),
              QStringLiteral("The folder dent cannot be read: Permission denied"));
     QCOMPARE(why, QStringLiteral("it cannot be read: Permission denied"));

@@ -448,9 +448,13 @@ void TestIndustrialImages::anyUnitGivesTheSameSamples()
     };
     const ImportResult result = import([&](const Values& shares, int) {
         const Values values = counts(shares);
-        return unit == 0   ? tiff({{packed<std::int16_t>(times(1, values, -500)), {{Tag::sampleFormat, 2}}}})
-               : unit == 1 ? floatTiff(times(1e-9, values))
-                           : tiff({{packed<std::uint32_t>(times(1, values, 4e9)), {{Tag::bits, 32}}}});
+        if (unit == 0) {
+            return tiff({{packed<std::int16_t>(times(1, values, -500)), {{Tag::sampleFormat, 2}}}});
+        }
+        if (unit == 1) {
+            return floatTiff(times(1e-9, values));
+        }
+        return tiff({{packed<std::uint32_t>(times(1, values, 4e9)), {{Tag::bits, 32}}}});
     });
     const ImportResult plain = import([&](const Values& shares, int) { return tiff16(counts(shares)); });
     QVERIFY(std::ranges::equal(result.data->train.pixels, plain.data->train.pixels,
@@ -591,7 +595,8 @@ void TestIndustrialImages::refusalsNameTheReason()
     QFETCH(QString, words);
     const auto sample = applyPreprocessing(defaultPreprocessing({3, 8, 8}), images::bytesOf(file));
     const QString refusal = sample ? QString() : QString::fromStdString(sample.error().str());
-    QVERIFY2(refusal.contains(words) && refusal.isEmpty() == words.isEmpty(), qPrintable(refusal));
+    QVERIFY2(refusal.contains(words), qPrintable(refusal));
+    QVERIFY2(refusal.isEmpty() == words.isEmpty(), qPrintable(refusal));
 }
 
 QTEST_GUILESS_MAIN(TestIndustrialImages)

@@ -116,9 +116,8 @@ void TestDataWarnings::strongShrinkingIsASeriousWarning()
 {
     user_files::write(path(), user_files::wideImages("good", 3, false) + user_files::wideImages("pit", 2, true));
     const QString text = textsOf(inspected({"dataset.import.size=[26,64]"}).report, Kind::shrunkImages);
-    QVERIFY2(text.startsWith("! Images are shrunk from 1130 × 460 to 64 × 26 pixels") &&
-                 text.contains("about 18 pixels"),
-             qPrintable(text));
+    QVERIFY2(text.startsWith("! Images are shrunk from 1130 × 460 to 64 × 26 pixels"), qPrintable(text));
+    QVERIFY2(text.contains("about 18 pixels"), qPrintable(text));
     QCOMPARE(textsOf(inspected({"dataset.import.size=[120,288]"}).report, Kind::shrunkImages), QString());
     QCOMPARE(textsOf(inspected({"dataset.import.crop=[0.65,0.2,0.8,0.5]"}).report, Kind::shrunkImages), QString());
 }
@@ -159,12 +158,15 @@ void TestDataWarnings::unlabeledSamplesNeverBecomeAClassUnasked()
         const ImportReport report = inspected().report;
         QCOMPARE(report.questions.size(), std::size_t(1));
         const Question& question = report.questions.front();
-        QVERIFY(!question.isSafe && question.text.str().find(name.toStdString()) != std::string::npos);
+        QVERIFY(!question.isSafe);
+        QVERIFY(question.text.str().find(name.toStdString()) != std::string::npos);
 
         const ImportReport kept = inspected(question.choices.front().settings).report;
-        QVERIFY(kept.questions.empty() && kept.classes.size() == 3);
+        QVERIFY(kept.questions.empty());
+        QVERIFY(kept.classes.size() == 3);
         const ImportReport leftOut = inspected(question.choices.back().settings).report;
-        QVERIFY(leftOut.questions.empty() && leftOut.classes.size() == 2);
+        QVERIFY(leftOut.questions.empty());
+        QVERIFY(leftOut.classes.size() == 2);
         QCOMPARE(leftOut.goodClass, std::string("good"));
     }
 }
@@ -220,7 +222,8 @@ void TestDataWarnings::oneContradictionInAListIsSerious()
     }
     user_files::write(path(), user_files::images("img", 40, 1) + Files{{"list.csv", list + "0.pgm,NG\n"}});
     const QString text = textsOf(inspected().report, Kind::unusedSamples);
-    QVERIFY2(text.startsWith("! ") && text.contains("contradict"), qPrintable(text));
+    QVERIFY2(text.startsWith("! "), qPrintable(text));
+    QVERIFY2(text.contains("contradict"), qPrintable(text));
 }
 
 void TestDataWarnings::aDividedPartIsSeriousOnlyInASmallTestSet()

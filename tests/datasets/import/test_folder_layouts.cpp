@@ -33,8 +33,8 @@ datasets::Source sourceOf(const QString& layout)
         return all;
     };
     for (const QString& word : layout.split(u' ')) {
-        const QStringList names = word.contains(u'=') ? QStringList{word.section(u'=', 0, 0)}
-                                                      : numbered(word.contains(u'#') ? word : word + "/#.png");
+        const QString namePattern = word.contains(u'#') ? word : word + "/#.png";
+        const QStringList names = word.contains(u'=') ? QStringList{word.section(u'=', 0, 0)} : numbered(namePattern);
         for (const QString& name : names) {
             (void)builder.addFile(name.toStdString(), 1, 1, 0);
         }

@@ -68,8 +68,9 @@ QString textsOf(const ImportReport& report, Kind kind)
 {
     QString texts;
     for (const DataWarning& warning : report.warnings) {
-        texts +=
-            warning.kind == kind ? QString::fromStdString((warning.serious ? "! " : "- ") + warning.text.str()) : "";
+        if (warning.kind == kind) {
+            texts += QString::fromStdString((warning.serious ? "! " : "- ") + warning.text.str());
+        }
     }
     return texts;
 }
@@ -226,10 +227,16 @@ void TestImageLeakage::alteredCopiesAreFound()
     for (int part = 0; part < 56; ++part) {
         const QImage image = surface(20, {96, 64});
         const int kind = part / 2 % 14;
-        const QImage copy = kind < 8    ? image.mirrored(kind >= 4, false).transformed(QTransform().rotate(90 * kind))
-                            : kind < 10 ? exposed(image, 1.0, 4.0, 2 * kind - 15)
-                            : kind < 12 ? exposed(image, 0.6, 4.0)
-                                        : image.scaled(60, 40, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+        QImage copy;
+        if (kind < 8) {
+            copy = image.mirrored(kind >= 4, false).transformed(QTransform().rotate(90 * kind));
+        } else if (kind < 10) {
+            copy = exposed(image, 1.0, 4.0, 2 * kind - 15);
+        } else if (kind < 12) {
+            copy = exposed(image, 0.6, 4.0);
+        } else {
+            copy = image.scaled(60, 40, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+        }
         add(QString("%1/a%2.png").arg(part % 2).arg(part), image, part);
         add(QString("%1/b%2.jpg").arg(part % 4 / 2).arg(part), copy, part);  // Half of them are in the other class.
     }
@@ -255,10 +262,13 @@ void TestImageLeakage::unrelatedImagesAreLeftAlone()
         const double left = 32.0 + 3.0 * jitter();
         const double top = 32.0 + 3.0 * jitter();
         const QImage image = painted({64, 64}, [&](int x, int y) {
-            return kind == 0 ? 128.0 + 35.0 * jitter() + (i < 20 ? 50.0 - 1.6 * x : 0.0)
-                   : kind == 1
-                       ? qGray(fixture.pixel(x, y)) + 8.0 * jitter()
-                       : 40.0 + 140.0 * std::clamp(22.0 - std::hypot(x - left, y - top), 0.0, 1.0) + 8.0 * jitter();
+            if (kind == 0) {
+                return 128.0 + 35.0 * jitter() + (i < 20 ? 50.0 - 1.6 * x : 0.0);
+            }
+            if (kind == 1) {
+                return qGray(fixture.pixel(x, y)) + 8.0 * jitter();
+            }
+            return 40.0 + 140.0 * std::clamp(22.0 - std::hypot(x - left, y - top), 0.0, 1.0) + 8.0 * jitter();
         });
         add(QString("%1/%2.png").arg(i % 2).arg(i), image, i);
     }
@@ -276,7 +286,8 @@ void TestImageLeakage::aGivenSplitThatDividesPartsIsSerious()
         add(QString("test/%1/b%2.png").arg(part % 2).arg(part), image.mirrored(), part);
     }
     const QString text = textsOf(inspected().report, Kind::leak);
-    QVERIFY2(text.startsWith("! ") && text.contains("both sides of the split: 30"), qPrintable(text));
+    QVERIFY2(text.startsWith("! "), qPrintable(text));
+    QVERIFY2(text.contains("both sides of the split: 30"), qPrintable(text));
     QCOMPARE(dividedParts(inspected({R"(dataset.import.levels=["ignore", "class"])"}).report), 0);
 }
 

@@ -58,7 +58,8 @@ void TestProposedSplit::enoughDefectsAreHeldBackForValidation()
     for (const ClassReport& each : import.report.classes) {
         defects += each.name == "good" ? 0 : each.validation;
     }
-    QVERIFY(defects >= 30 && import.data->validation.count() - defects >= 30);
+    QVERIFY(defects >= 30);
+    QVERIFY(import.data->validation.count() - defects >= 30);
     const Result<DatasetPtr> loaded = load(spec);
     QVERIFY2(bool(loaded), loaded ? "" : loaded.error().str().c_str());
     QCOMPARE(test::sampleNames((*loaded)->validation), test::sampleNames(import.data->validation));

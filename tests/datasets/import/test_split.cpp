@@ -206,12 +206,19 @@ void TestSplit::theLastRowsOfEachSiteAreTested()
 {
     Samples samples;
     for (int row = 0; row < 200; ++row) {
-        append(samples, 1, row % 2 == 0 ? "a" : "b", row < 100 ? "A" : "B");
+        const char* const siteName = row < 100 ? "A" : "B";
+        append(samples, 1, row % 2 == 0 ? "a" : "b", siteName);
     }
     samples = splitOf(samples, {.validationShare = 0.25, .isInTimeOrder = Answer::yes});
     for (std::size_t row = 0; row < samples.size(); ++row) {
         const std::size_t place = row % 100;
-        QVERIFY(samples[row].split == (place < 60 ? Split::training : place < 80 ? Split::validation : Split::test));
+        Split expected = Split::test;
+        if (place < 60) {
+            expected = Split::training;
+        } else if (place < 80) {
+            expected = Split::validation;
+        }
+        QVERIFY(samples[row].split == expected);
     }
 }
 

@@ -62,12 +62,11 @@ std::set<std::string> namesOf(const LabeledSamples& images)
 /// Maps each image name to its split, or to the reason why it was excluded.
 std::map<std::string, std::string> splitsByName(const ImportReport& report)
 {
+    const std::map<Split, std::string> splitNames{
+        {Split::training, "training"}, {Split::validation, "validation"}, {Split::test, "test"}};
     std::map<std::string, std::string> found;
     for (const Sample& sample : report.samples) {
-        found[sample.name] = sample.split == Split::excluded     ? sample.reason.str()
-                             : sample.split == Split::test       ? "test"
-                             : sample.split == Split::validation ? "validation"
-                                                                 : "training";
+        found[sample.name] = sample.split == Split::excluded ? sample.reason.str() : splitNames.at(sample.split);
     }
     return found;
 }
@@ -161,9 +160,8 @@ void TestUserImport::everyImageIsInExactlyOneSplit()
             QVERIFY(!sample.reason.text.empty());
             continue;
         }
-        const LabeledSamples& part = sample.split == Split::training     ? data.train
-                                     : sample.split == Split::validation ? data.validation
-                                                                         : data.test;
+        const LabeledSamples& heldOut = sample.split == Split::validation ? data.validation : data.test;
+        const LabeledSamples& part = sample.split == Split::training ? data.train : heldOut;
         QVERIFY(seen.emplace(sample.split, sample.indexInSplit).second);
         QCOMPARE(part.origins[sample.indexInSplit].name, sample.name);
         QCOMPARE(int(part.labels[sample.indexInSplit]), sample.label);
@@ -462,8 +460,8 @@ void TestUserImport::proposalsAreScenariosThatStart()
     Scenario base = scenario({kSitesAndClasses});
     base.title["en"] = "Another story";
     base.workers.count = 3;
-    base.faults.emplace_back();
-    base.faults.back().workers = {2};
+    base.interventions.emplace_back();
+    base.interventions.back().workers = {2};
     const Result<ImportResult> import = inspectDataset(base);
     QVERIFY2(import, import ? "" : import.error().str().c_str());
     const Scenario& proposal = import->report.proposal;
@@ -471,7 +469,7 @@ void TestUserImport::proposalsAreScenariosThatStart()
     QCOMPARE(proposal.name, std::string("data"));
     QCOMPARE(proposal.dataset.path, base.dataset.path);
     QVERIFY(proposal.title.empty());
-    QVERIFY(proposal.faults.empty());
+    QVERIFY(proposal.interventions.empty());
     QCOMPARE(int(proposal.dataset.partition.kind), int(PartitionKind::sites));
     QCOMPARE(proposal.workers.count, 2);
     QCOMPARE(proposal.workers.groups.size(), std::size_t(2));
@@ -517,7 +515,8 @@ void TestUserImport::unusableDatasetsAreRefusedWithARemedy()
     const Result<ImportResult> single = inspectDataset(scenario());
     QVERIFY(!single);
     const QString why = QString::fromStdString(single.error().str());
-    QVERIFY2(why.contains("ng/1.png") && !why.contains("Add samples"), qPrintable(why));
+    QVERIFY2(why.contains("ng/1.png"), qPrintable(why));
+    QVERIFY2(!why.contains("Add samples"), qPrintable(why));
     write(user_files::images("ng", 5, 2));
     const Result<ImportResult> unknown = inspectDataset(scenario({"dataset.import.good_class=fine"}));
     QVERIFY(!unknown);
@@ -600,7 +599,8 @@ void TestUserImport::everyChoiceOfTheGoodClassClosesItsQuestion()
     const ImportReport report = inspected().report;
     QCOMPARE(report.questions.size(), std::size_t(1));
     const Question& question = report.questions.front();
-    QVERIFY(question.kind == Question::Kind::goodClass && !question.isSafe);
+    QVERIFY(question.kind == Question::Kind::goodClass);
+    QVERIFY(!question.isSafe);
     std::vector<std::string> chosen;
     for (const Question::Choice& choice : question.choices) {
         const ImportReport answered = inspected(choice.settings).report;
@@ -626,10 +626,10 @@ void TestUserImport::aBlankSiteCellCostsOnlyItsRow()
 {
     QByteArray table = "site,x,class\n";
     for (int row = 0; row < 200; ++row) {
-        table += QByteArray(row == 7    ? ""
-                            : row < 100 ? "Osaka"
-                                        : "Nagoya") +
-                 ',' + QByteArray::number(row * 37 % 211) + (row % 3 == 0 ? ".5,ng\n" : ".5,ok\n");
+        if (row != 7) {
+            table += row < 100 ? "Osaka" : "Nagoya";
+        }
+        table += ',' + QByteArray::number(row * 37 % 211) + (row % 3 == 0 ? ".5,ng\n" : ".5,ok\n");
     }
     write({{"rows.csv", table}});
     const ImportReport report = inspected().report;

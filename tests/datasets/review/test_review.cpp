@@ -190,8 +190,11 @@ private Q_SLOTS:
     void correctionsAndFoldsCarryOverThroughRepeats()
     {
         Review first = study(twoSites());
-        QVERIFY(relabel(first, "A/good/swapped.pgm", "CRACK") && relabel(first, "B/crack/swapped.pgm", "good"));
-        QVERIFY(relabel(first, "A/good/1.pgm", kNone) && relabel(first, "A/good/2.pgm", "crack") && first.undo());
+        QVERIFY(relabel(first, "A/good/swapped.pgm", "CRACK"));
+        QVERIFY(relabel(first, "B/crack/swapped.pgm", "good"));
+        QVERIFY(relabel(first, "A/good/1.pgm", kNone));
+        QVERIFY(relabel(first, "A/good/2.pgm", "crack"));
+        QVERIFY(first.undo());
         QCOMPARE(reopen().count({List::changed}), std::size_t(3));
         const std::string firstFolder = m_folder;
 
@@ -205,7 +208,8 @@ private Q_SLOTS:
         QCOMPARE(m_study.repeat->before.falseAlarms + 1, std::uint32_t(first.count({List::falseAlarms})));
         QCOMPARE(m_study.repeat->after.good, 60U);
 
-        QVERIFY(relabel(second, "A/good/1.pgm", "good") && relabel(second, "B/crack/3.pgm", "=dent, deep"));
+        QVERIFY(relabel(second, "A/good/1.pgm", "good"));
+        QVERIFY(relabel(second, "B/crack/3.pgm", "=dent, deep"));
         const Review third = repeat();
         QVERIFY(keepsFolds(second, third));
         QCOMPARE(m_study.data.warnings.corrections, (CorrectionCounts{3, 0, 0}));
@@ -255,7 +259,8 @@ private Q_SLOTS:
         QCOMPARE(review.labelOf(indexOf(review, "chip/0.pgm")), "chip");
 
         Review next = repeat();
-        QVERIFY(relabel(next, "chip/0.pgm", "good") && relabel(next, "chip/1.pgm", kNone));
+        QVERIFY(relabel(next, "chip/0.pgm", "good"));
+        QVERIFY(relabel(next, "chip/1.pgm", kNone));
         QCOMPARE(next.count({List::changed}), std::size_t(2));
         DataWarnings warnings;
         importedLabels(&warnings);
@@ -322,8 +327,8 @@ private Q_SLOTS:
         };
         user_files::Files files;
         for (int i = 0; i < 30; ++i) {
-            files =
-                files + part((i < 10 ? "crack/SN" : "good/SN") + QByteArray::number(i), i, i < 10 ? kDefect : kGood);
+            const char* const prefix = i < 10 ? "crack/SN" : "good/SN";
+            files = files + part(prefix + QByteArray::number(i), i, i < 10 ? kDefect : kGood);
         }
         Review review = study(files);
         user_files::write(m_root->path(), part("new/SN40", 40, kDefect));
@@ -344,7 +349,8 @@ private Q_SLOTS:
         QCOMPARE(addNew(review, "known.pgm", 0), std::size_t(1));
         QCOMPARE(review.count({List::newSamples}), std::size_t(5));
         const std::size_t single = review.list({List::newSamples, "", "A"}).at(0);
-        QVERIFY(relabel(review, "x/0.pgm", "good") && review.correct(std::array{single}, "dent"));
+        QVERIFY(relabel(review, "x/0.pgm", "good"));
+        QVERIFY(review.correct(std::array{single}, "dent"));
         QVERIFY(review.correct(std::array{indexOf(review, "x/0.pgm"), indexOf(review, "x/1.pgm")}, {}));
         const auto [defects, missed, good, falseAlarms] = reopen().trial();
         QCOMPARE((std::array{defects, missed, good, falseAlarms}), (std::array{2U, 1U, 1U, 1U}));
@@ -367,8 +373,9 @@ private Q_SLOTS:
         ImportSpec import;
         import.classes = {{"OK", { "good" }}, { "NG", { "crack", "rare" } }};
         Review review = study(twoSites() + user_files::images("A/rare", 1, 8, kGood), {}, import);
-        QVERIFY(relabel(review, "A/rare/0.pgm", "OK") && relabel(review, "A/good/1.pgm", "NG") &&
-                relabel(review, "A/good/2.pgm", "dent"));
+        QVERIFY(relabel(review, "A/rare/0.pgm", "OK"));
+        QVERIFY(relabel(review, "A/good/1.pgm", "NG"));
+        QVERIFY(relabel(review, "A/good/2.pgm", "dent"));
         const auto labels = importedLabels();
         QCOMPARE(labels.at("A/rare/0.pgm") + labels.at("A/good/1.pgm") + labels.at("A/good/2.pgm"), "OKNGdent");
     }
@@ -386,7 +393,8 @@ private Q_SLOTS:
     void aLeftOutImageIsMentionedOnlyIfItReturns()
     {
         Review review = study(twoSites());
-        QVERIFY(relabel(review, "A/good/1.pgm", kNone) && relabel(review, "A/good/2.pgm", kNone));
+        QVERIFY(relabel(review, "A/good/1.pgm", kNone));
+        QVERIFY(relabel(review, "A/good/2.pgm", kNone));
         fs::remove(path("data/A/good/1.pgm"));
         user_files::write(m_root->filePath("data"), {{"A/good/2.pgm", user_files::image(77, kGood)}});
         DataWarnings warnings;
@@ -418,8 +426,9 @@ private Q_SLOTS:
             const bool isAtA = row % 2 == 0;
             // The sites contradict each other, so each needs its own model. Only the first column counts rows.
             const double width = (isDefect == isAtA ? 9.0 : 1.0) + row * 37 % 401 / 401.0;
+            const char* const siteCell = isAtA ? ",A," : ",B,";
             rows += QByteArray::number(3 * row) + ',' + QByteArray::number(row % 97 * 2) + ',' +
-                    QByteArray::number(width) + (isAtA ? ",A," : ",B,") + (isDefect ? "NG\n" : "OK\n");
+                    QByteArray::number(width) + siteCell + (isDefect ? "NG\n" : "OK\n");
         }
         study({{"parts.csv", rows}}, "/parts.csv");
         QCOMPARE(
@@ -465,11 +474,13 @@ private Q_SLOTS:
              {"a,good,1.2E+17\n", "a,good,x\n", "a,,x12\n", ",good,\n", "a,good,x12\nb,crack,x12\n", "\"a"}) {
             const QByteArray text = QByteArray("sample,class,content\n") + rows;
             writeList(text);
-            QVERIFY2(reopen().problem() && !relabel(review, "A/good/1.pgm", "crack"), rows);
+            QVERIFY2(reopen().problem(), rows);
+            QVERIFY2(!relabel(review, "A/good/1.pgm", "crack"), rows);
             QCOMPARE(fs::file_size(m_folder + "/corrections.csv"), std::uintmax_t(text.size()));
             QVERIFY(!datasets::load(withCorrectionsOf(m_study.scenario, m_study, m_folder).dataset));
         }
-        QVERIFY(!review.hasCorrections() && !review.canUndo());
+        QVERIFY(!review.hasCorrections());
+        QVERIFY(!review.canUndo());
 
         writeList("sample,class,source,content\nA/good/2.pgm,crack,,\n,crack,/dev/zero,x12\n../../x.pgm,crack," +
                   m_root->path().toUtf8() + ",x13\n");
@@ -479,7 +490,9 @@ private Q_SLOTS:
         QCOMPARE(labels.at("A/good/1.pgm") + labels.at("A/good/2.pgm"), "crackcrack");
 
         fs::remove(m_folder + "/corrections.csv");
-        QVERIFY(relabel(review, "A/good/3.pgm", "crack") && review.undo() && !reopen().problem());
+        QVERIFY(relabel(review, "A/good/3.pgm", "crack"));
+        QVERIFY(review.undo());
+        QVERIFY(!reopen().problem());
         fs::remove_all(m_folder);
         QVERIFY(!relabel(review, "A/good/4.pgm", "crack"));
         QCOMPARE(review.labelOf(indexOf(review, "A/good/4.pgm")), "good");

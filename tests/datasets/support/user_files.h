@@ -110,7 +110,8 @@ inline QByteArray zip(const Files& files, const ZipTraits& traits = {})
         if (traits.packed) {
             content = qCompress(file.content).mid(6).chopped(4);  // Strips Qt's size and zlib's framing.
         }
-        const std::uint16_t method = traits.otherMethod != 0 ? traits.otherMethod : traits.packed ? 8 : 0;
+        const std::uint16_t usualMethod = traits.packed ? 8 : 0;
+        const std::uint16_t method = traits.otherMethod != 0 ? traits.otherMethod : usualMethod;
         const auto sum =
             std::uint32_t(crc32(0, reinterpret_cast<const Bytef*>(file.content.data()), uInt(file.content.size())));
         const std::uint32_t size = traits.claimedSize != 0 ? traits.claimedSize : std::uint32_t(file.content.size());

@@ -74,7 +74,8 @@ private Q_SLOTS:
         QVERIFY(splitFromName("Train_data") == Split::training);
         QVERIFY(splitFromName("検証用データ") == Split::validation);
         QVERIFY(splitFromName("test set") == Split::test);
-        QVERIFY(!splitFromName("contest") && !splitFromName("data"));
+        QVERIFY(!splitFromName("contest"));
+        QVERIFY(!splitFromName("data"));
     }
 
     void theMostFrequentSpellingWins()
@@ -82,7 +83,8 @@ private Q_SLOTS:
         Manifest manifest{{{"1", "ok", "Osaka"}, {"2", "OK", "OSAKA"}, {"3", "OK", "Osaka"}, {"4", "ＯＫ", "Osaka"}}};
         unifySpellings(manifest);
         for (const Sample& sample : manifest.samples) {
-            QVERIFY(sample.foundClass == "OK" && sample.site == "Osaka");
+            QVERIFY(sample.foundClass == "OK");
+            QVERIFY(sample.site == "Osaka");
         }
         QCOMPARE(manifest.warnings.size(), std::size_t(1));
     }

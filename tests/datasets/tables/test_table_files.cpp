@@ -118,7 +118,9 @@ void TestTableFiles::theHeaderRowCanBeChosen()
     const auto table = test::readCsv("Model,LX\n\nohm;temp;result\n" + dataRows(40, ";"), {.headerRow = 3});
     QCOMPARE(outline(table), "ohm|temp|result: 40");
     QCOMPARE(table->rowNumber(0), std::size_t(4));
-    QVERIFY(table->preview[0].size() == 1 && table->preview[1].empty() && table->preview[2].size() == 3);
+    QVERIFY(table->preview[0].size() == 1);
+    QVERIFY(table->preview[1].empty());
+    QVERIFY(table->preview[2].size() == 3);
 }
 
 void TestTableFiles::quotesAreChecked()

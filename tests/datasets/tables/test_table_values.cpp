@@ -76,7 +76,13 @@ private Q_SLOTS:
         const auto rows = applyTablePreprocessing(data.preprocessing, test::bytesOf(csv), "b.csv", {mean, deviation});
         QByteArray outcomes;
         for (std::size_t row = 0; row < rows->rowNumbers.size(); ++row) {
-            outcomes += !rows->rejections[row].text.empty() ? 'x' : !rows->warnings[row].text.empty() ? 'w' : '.';
+            if (!rows->rejections[row].text.empty()) {
+                outcomes += 'x';
+            } else if (!rows->warnings[row].text.empty()) {
+                outcomes += 'w';
+            } else {
+                outcomes += '.';
+            }
         }
         QCOMPARE(outcomes, QByteArray("xxxxxxwww."));
     }
@@ -89,7 +95,8 @@ private Q_SLOTS:
                                         table + R"([{"name": "x", "usual": 0}], "header_row": 8e37})",
                                         table + R"([{"name": "x", "categories": ["a"], "usual": 7}]})"}) {
             const auto rows = applyTablePreprocessing(json, test::bytesOf("x,y\n1,2\n"), "b.csv");
-            QVERIFY(!rows && rows.error().str().starts_with("The model has no valid column information"));
+            QVERIFY(!rows);
+            QVERIFY(rows.error().str().starts_with("The model has no valid column information"));
         }
     }
 };

@@ -77,7 +77,8 @@ private Q_SLOTS:
         const Result<Manifest> manifest = manifestFor(plain());
         QCOMPARE(manifest->samples.size(), std::size_t(200));
         QCOMPARE(manifest->samples[0].name, std::string("row 2"));
-        QVERIFY(manifest->questions.empty() && manifest->warnings.empty());
+        QVERIFY(manifest->questions.empty());
+        QVERIFY(manifest->warnings.empty());
     }
 
     void theOnlyPossibleClassColumnIsNotAskedAbout()
@@ -200,17 +201,23 @@ private Q_SLOTS:
         QCOMPARE(int(questions[0].kind), kind);
         for (const Question::Choice& choice : questions[0].choices) {
             const Result<Manifest> answered = manifestFor(csv, choice.settings);
-            QVERIFY2(answered && answered->questions.empty(), choice.settings[0].c_str());
+            QVERIFY2(answered, choice.settings[0].c_str());
+            QVERIFY2(answered->questions.empty(), choice.settings[0].c_str());
         }
     }
 
     void flagsThatLeakAreOneQuestion()
     {
         const QByteArray csv = table("x,wear,heat,random,result", [](int i) {
-            return text(i * 37 % 101) + (i % 20 == 0   ? ",1,0,0,NG"
-                                         : i % 20 == 1 ? ",0,1,0,NG"
-                                         : i == 7      ? ",0,0,1,OK"
-                                                       : ",0,0,0,OK");
+            const char* flags = ",0,0,0,OK";
+            if (i % 20 == 0) {
+                flags = ",1,0,0,NG";
+            } else if (i % 20 == 1) {
+                flags = ",0,1,0,NG";
+            } else if (i == 7) {
+                flags = ",0,0,1,OK";
+            }
+            return text(i * 37 % 101) + flags;
         });
         const std::vector<Question> questions = manifestFor(csv)->questions;
         QCOMPARE(questions.size(), std::size_t(1));
@@ -234,10 +241,12 @@ private Q_SLOTS:
     void aCommaThatMaySeparateThousandsIsAskedAbout()
     {
         const QByteArray csv = table("force\tresult", [](int i) {
-            return (i % 3 == 0 ? "1," : "") + text(100 + i * 37 % 101) + (i % 2 == 0 ? "\tOK" : "\tNG");
+            const char* const thousands = i % 3 == 0 ? "1," : "";
+            return thousands + text(100 + i * 37 % 101) + (i % 2 == 0 ? "\tOK" : "\tNG");
         });
         const Question question = manifestFor(csv)->questions.at(0);
-        QVERIFY(question.kind == Kind::format && !question.isSafe);
+        QVERIFY(question.kind == Kind::format);
+        QVERIFY(!question.isSafe);
         QVERIFY(manifestFor(csv, question.choices[0].settings)->questions.empty());
         QVERIFY(refusalOf(manifestFor(csv, question.choices[1].settings)).contains("thousands separators"));
     }
@@ -275,14 +284,19 @@ private Q_SLOTS:
         const QByteArray csv = with("name", [](int i) { return "P" + text(i); });
         for (const char* footer : {"Total,9000,100", "平均,50,OK", ",9000,Sum", ",9000,", "Checked by Sato"}) {
             const Result<Manifest> manifest = manifestFor(csv + footer);
-            QVERIFY2(manifest && manifest->samples[199].isUsable() && !manifest->samples.at(200).isUsable(), footer);
+            QVERIFY2(manifest, footer);
+            QVERIFY2(manifest->samples[199].isUsable(), footer);
+            QVERIFY2(!manifest->samples.at(200).isUsable(), footer);
         }
     }
 
     void aBlankSiteLeavesOutOnlyItsRow()
     {
         const auto manifest = manifestFor(with("site", [](int i) {
-            return QByteArray(i == 0 ? "" : i < 99 ? "Osaka" : "Nagoya");
+            if (i == 0) {
+                return QByteArray("");
+            }
+            return QByteArray(i < 99 ? "Osaka" : "Nagoya");
         }));
         QVERIFY(!manifest->samples[0].isUsable());
         QCOMPARE(manifest->samples[1].site, std::string("Osaka"));
@@ -309,11 +323,13 @@ private Q_SLOTS:
         QCOMPARE(asked->samples.back().name, std::string("data/Osaka.csv, row 201"));
         QCOMPARE(asked->samples.back().site, std::string("Osaka"));
         const Result<Manifest> combined = manifestOf(sites, specWith(asked->questions.at(0).choices.at(1).settings));
-        QVERIFY(combined->questions.empty() && combined->samples.back().site.empty());
+        QVERIFY(combined->questions.empty());
+        QVERIFY(combined->samples.back().site.empty());
 
         const auto split =
             manifestOf(test::scanOfTables({{"a_test.csv", plain()}, {"a_train.csv", plain()}}), DatasetSpec());
-        QVERIFY(split->questions.empty() && split->samples.front().givenSplit == Split::test);
+        QVERIFY(split->questions.empty());
+        QVERIFY(split->samples.front().givenSplit == Split::test);
 
         const TableScan unlike = test::scanOfTables({{"a.csv", plain()}, {"b.csv", plain().replace("ohm", "volt")}});
         QVERIFY(refusalOf(manifestOf(unlike, DatasetSpec())).startsWith("b.csv lacks the column \"ohm\""));

@@ -113,7 +113,8 @@ void TestComparisonPlan::randomVariantsStayInTheirRange()
     QCOMPARE(plan.variants.size(), std::size_t(6));
     for (const Trial& run : plan.runs) {
         const double probability = trialScenario(plan, run)->protocol.parameters.at("probability");
-        QVERIFY(probability >= 0.01 && probability <= 0.5);
+        QVERIFY(probability >= 0.01);
+        QVERIFY(probability <= 0.5);
     }
     QCOMPARE(planOf(file).specification, plan.specification);
 }

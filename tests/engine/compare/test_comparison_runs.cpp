@@ -354,7 +354,8 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
         const Trial& run = read->plan.runs[row.run];
         QCOMPARE(row.validationScore.has_value(), run.isTuning);  // The data bring their validation set unasked.
         if (run.cutoffS && row.stoppedBy == StoppedBy::seconds) {
-            QVERIFY(row.timeS >= *run.cutoffS && row.timeS <= 1.1 * *run.cutoffS + 0.1);
+            QVERIFY(row.timeS >= *run.cutoffS);
+            QVERIFY(row.timeS <= 1.1 * *run.cutoffS + 0.1);
             ++cutOff;
         }
     }
@@ -510,9 +511,11 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
     QVERIFY(small.variants[0].score->interval->low < 0.85);
     QCOMPARE(small.variants[0].averagedScore->interval->high, 1.0);
     const ComparisonResult large = resultWith(4000, true);
-    QVERIFY(large.hasWinner && large.leader == 0U);
+    QVERIFY(large.hasWinner);
+    QVERIFY(large.leader == 0U);
     const ComparisonResult failed = resultWith(4000, false);
-    QVERIFY(!failed.hasWinner && failed.leader == 0U);  // A warning does not change the order of the table.
+    QVERIFY(!failed.hasWinner);
+    QVERIFY(failed.leader == 0U);  // A warning does not change the order of the table.
 }
 
 void TestComparisonRuns::theTrafficMeetsItsBudget()
@@ -530,8 +533,8 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
     }
     QCOMPARE(result.variants[4].variant.trafficBudget, 0.0);
     QVERIFY(result.verdict.str().find(" of traffic — ") != std::string::npos);
-    QVERIFY(result.variants[0].averagedScore &&
-            result.variants[0].lowestScore->mean <= result.variants[0].score->mean + 1e-9);
+    QVERIFY(result.variants[0].averagedScore);
+    QVERIFY(result.variants[0].lowestScore->mean <= result.variants[0].score->mean + 1e-9);
 
     const ComparisonResult sparse = compared(
         {.scenario = scenario, .protocols = {"sparse-broadcast"}, .trafficBudgets = {budget / 2}, .seeds = {1}});
@@ -549,7 +552,8 @@ void TestComparisonRuns::aRandomWalkIsComparedByConsensus()
         "workers": {"count": 4, "step_ms": 10}, "recording": {"every_s": 0.1}})");
     const ComparisonResult result = compared({.scenario = walk, .vary = {{"protocol.probability", {"0.02", "1"}}}});
     QVERIFY(result.variants[0].consensusDistance->interval);
-    QVERIFY2(result.hasWinner && result.leader == 1U, result.verdict.str().c_str());
+    QVERIFY2(result.hasWinner, result.verdict.str().c_str());
+    QVERIFY2(result.leader == 1U, result.verdict.str().c_str());
 }
 
 void TestComparisonRuns::agreeingOnAWrongMeanDoesNotWin()

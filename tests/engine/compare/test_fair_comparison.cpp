@@ -168,7 +168,8 @@ void TestFairComparison::protocolsMeetOnTheLastNetworkThatHasResults()
     const auto verdictIf = [&plan](double lossyS) {
         std::vector<std::vector<double>> times;
         for (const auto& variant : plan.variants) {
-            times.push_back({(variant.values[0] == "0.3" ? lossyS : 1.0) * (variant.protocol == "gosgd" ? 1.0 : 2.0)});
+            const double gossipS = variant.values[0] == "0.3" ? lossyS : 1.0;
+            times.push_back({gossipS * (variant.protocol == "gosgd" ? 1.0 : 2.0)});
         }
         return verdictOfPlan(plan, times);
     };
@@ -213,7 +214,9 @@ void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
     for (const double budget : {264e3, 272e3}) {
         const ComparisonResult result = compared(
             {.scenario = documentFrom(kDigitRun), .protocols = {"gosgd-rr", "local-sgd"}, .trafficBudgets = {budget}});
-        QVERIFY(result.hasWinner && result.leader == 1U && std::abs(result.variants[1].score->mean - 0.82) < 0.025);
+        QVERIFY(result.hasWinner);
+        QVERIFY(result.leader == 1U);
+        QVERIFY(std::abs(result.variants[1].score->mean - 0.82) < 0.025);
     }
 }
 
@@ -226,7 +229,8 @@ void TestFairComparison::aSearchTimesItsResultsOnTheTestData()
         {.scenario = documentFrom(kDigitRun, settings), .protocols = {"allreduce"}, .seeds = {1, 2}, .tunes = true},
         dir);
     const ComparisonResult result = comparisonResult(outcome, dir.path().toStdString());
-    QVERIFY(result.isComplete && result.variants[0].firstRun.tuned.learningRate > 0.01);
+    QVERIFY(result.isComplete);
+    QVERIFY(result.variants[0].firstRun.tuned.learningRate > 0.01);
     for (const TrialResult& row : outcome.rows) {
         QCOMPARE(row.validationScore.has_value(), outcome.plan.runs[row.run].isTuning);
     }
@@ -252,7 +256,9 @@ void TestFairComparison::aSearchCapsItsStepsAndRunsItsFinalistsOn()
     QVERIFY(outcome.isComplete);
     for (const TrialResult& row : outcome.rows) {
         if (row.protocol == "isolated" && row.outcome == RunState::finished) {  // Each knows three of ten digits.
-            QVERIFY(row.stoppedBy == StoppedBy::steps && row.steps >= 4000 && row.steps <= 4400);
+            QVERIFY(row.stoppedBy == StoppedBy::steps);
+            QVERIFY(row.steps >= 4000);
+            QVERIFY(row.steps <= 4400);
         } else if (!outcome.plan.runs[row.run].isTuning) {
             QVERIFY(row.timeS >= 2.0 * row.timeToTargetS.value());
         }
@@ -301,7 +307,8 @@ void TestFairComparison::theTargetWaitsForTheNextRound()
             *run({.scenario = documentFrom(kDigitRun, settings), .seeds = {1, 2, 3}}, dir);
         for (const TrialResult& row : outcome.rows) {
             const double heldS = row.timeS - row.timeToTargetS.value();
-            QVERIFY2(heldS > 1.3 && heldS < 2.2, qPrintable(QString::number(heldS)));
+            QVERIFY2(heldS > 1.3, qPrintable(QString::number(heldS)));
+            QVERIFY2(heldS < 2.2, qPrintable(QString::number(heldS)));
         }
     }
 }

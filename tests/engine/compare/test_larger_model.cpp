@@ -102,7 +102,8 @@ void TestLargerModel::thePaceMatchesAHandCalculation()
     QVERIFY(isNear(gossip.pace.stepsPerS, 10.0, 0.01));
     QVERIFY(isNear(gossip.pace.neededMbps, 836.5, 0.01));
     // Pushes that meet at a receiver share its link, so the links are not always full.
-    QVERIFY(*gossip.pace.stepsPerExchange > 1000.0 && *gossip.pace.stepsPerExchange < 1800.0);
+    QVERIFY(*gossip.pace.stepsPerExchange > 1000.0);
+    QVERIFY(*gossip.pace.stepsPerExchange < 1800.0);
     // With their acknowledgments, the packets are 107 MB.
     QVERIFY(isNear(gossip.pace.bytesPerS, 4 * 106.8e6 / (0.1 * *gossip.pace.stepsPerExchange), 0.02));
 
@@ -163,7 +164,8 @@ void TestLargerModel::theResultHasOnlyWhatCarriesOver()
 {
     const ComparisonResult result =
         compared(requestOf({"gosgd", "allreduce"}, {}, {{"network.model_mb", {"10", "0", "1"}}}));
-    QVERIFY(!result.leader && !result.hasWinner);
+    QVERIFY(!result.leader);
+    QVERIFY(!result.hasWinner);
     const QString verdict = QString::fromStdString(result.verdict.str());
     QVERIFY2(verdict.startsWith("Model size 10 MB — Workers wait 0 % of the time with GoSGD (needs 8"),
              qPrintable(verdict));
@@ -172,7 +174,8 @@ void TestLargerModel::theResultHasOnlyWhatCarriesOver()
 
     const QString csv = QString::fromStdString(comparisonCsv(result));
     QVERIFY(csv.contains("steps_per_s,steps_per_exchange,bytes_per_s,needed_mbps"));
-    QVERIFY(!csv.contains("score") && !csv.contains("target"));
+    QVERIFY(!csv.contains("score"));
+    QVERIFY(!csv.contains("target"));
     const std::vector<report::Figure> figures = report::variantFigures(result);
     QCOMPARE(figures.size(), std::size_t(1));
     const auto& chart = std::get<report::LineFigure>(figures.front());
@@ -214,7 +217,8 @@ void TestLargerModel::runsAreBoundedUnlessTheUserLimitsThem()
 {
     const Settings extreme{"network.model_mb=1e6", "workers.step_ms=1"};
     const Scenario bounded = planComparison(requestOf({"gosgd"}, extreme), load)->firstScenario;
-    QVERIFY(bounded.stop.steps > 0 && bounded.stop.steps <= 7'000'000);
+    QVERIFY(bounded.stop.steps > 0);
+    QVERIFY(bounded.stop.steps <= 7'000'000);
     QVERIFY(bounded.stop.seconds / bounded.recordingEveryS < 3000.0);
     QVERIFY(bounded.workload != Workload::training);
 
@@ -245,12 +249,14 @@ void TestLargerModel::whatCannotCarryOverIsRefused()
     QVERIFY(refusalOf(requestOf({"gosgd"}, large, {{"stop.seconds", {"4", "8"}}})).contains("two ways"));
 
     const Result<Scenario> onRealPcs = makeDistributedScenario(scenarioFrom(kSlowLinks, large), {"A", "B"});
-    QVERIFY(!onRealPcs && onRealPcs.error().str().starts_with("network.model_mb is not available"));
+    QVERIFY(!onRealPcs);
+    QVERIFY(onRealPcs.error().str().starts_with("network.model_mb is not available"));
     QVERIFY(!checkUsesOnlyBuiltIns(scenarioFrom(kSlowLinks, large)));  // A leader asks this before it waits for PCs.
     const QTemporaryDir dir;
     const Result<Study> study =
         runStudy({.folder = dir.path().toStdString(), .scenario = scenarioFrom(kSlowLinks, large), .load = load});
-    QVERIFY(!study && study.error().str().starts_with("network.model_mb: a study"));
+    QVERIFY(!study);
+    QVERIFY(study.error().str().starts_with("network.model_mb: a study"));
 }
 
 void TestLargerModel::aRaceStillTrains()

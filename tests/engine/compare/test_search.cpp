@@ -519,7 +519,8 @@ void TestSearch::dotsAppearWithTheFirstRun()
     const std::size_t allRuns = search.outcome.rows.size();
     search.outcome.plan = *planComparison(searchOf({"gosgd"}));
     const double firstEstimate = double(search.outcome.plan.totalRuns) / double(allRuns);
-    QVERIFY(firstEstimate > 0.75 && firstEstimate < 1.25);
+    QVERIFY(firstEstimate > 0.75);
+    QVERIFY(firstEstimate < 1.25);
 
     search.outcome.isComplete = false;
     search.outcome.rows.resize(1);

@@ -189,7 +189,8 @@ void TestSettingEffects::aStudyRefusesWhatItCannotUse()
          {"protocol.id=allreduce", "protocol.id=sparse-broadcast", R"(faults=[{"kind": "crash", "workers": [1]}])"}) {
         const Result<Study> study = runStudy(
             {.folder = dir.filePath("study").toStdString(), .scenario = scenarioFrom(kSmallScenario, {setting})});
-        QVERIFY(!study && study.error().str().starts_with(keyOfSetting(setting) + ": a study"));
+        QVERIFY(!study);
+        QVERIFY(study.error().str().starts_with(keyOfSetting(setting) + ": a study"));
     }
     const Result<Study> ofInventedSites =
         runStudy({.folder = dir.filePath("invented").toStdString(),
@@ -197,7 +198,8 @@ void TestSettingEffects::aStudyRefusesWhatItCannotUse()
                       kSmallScenario, {"workers.count=2", R"(workers.groups={"X": [0], "Y": [1]})",
                                        R"(dataset.partition={"kind": "groups", "classes": {"X": [0], "Y": [1]}})"}),
                   .load = [](const Scenario&) { return stripes(); }});
-    QVERIFY(!ofInventedSites && ofInventedSites.error().str().find("name no site “X”") != std::string::npos);
+    QVERIFY(!ofInventedSites);
+    QVERIFY(ofInventedSites.error().str().find("name no site “X”") != std::string::npos);
 
     for (const std::string setting :
          {"training.batch=8", "protocol_overrides.gosgd.learning_rate=0.2", R"(stop={"steps": 50})"}) {

@@ -112,8 +112,10 @@ void TestTrials::experimentsOnOneFolderShareTheRuns()
     const auto first = Comparison::start(m_plan, load, {.folder = at("shared"), .threads = 1});
     QVERIFY(first);
     const ComparisonOutcome second = run(m_plan, {.threads = 1}, "shared");
-    QVERIFY(second.isComplete && second.problems.empty());
-    QVERIFY((*first)->wait().isComplete && (*first)->wait().problems.empty());
+    QVERIFY(second.isComplete);
+    QVERIFY(second.problems.empty());
+    QVERIFY((*first)->wait().isComplete);
+    QVERIFY((*first)->wait().problems.empty());
     QCOMPARE(table("shared"), m_expected);
     // Nothing remains to be done, which does not need the dataset.
     QVERIFY(run(m_plan, {.resume = true}, "shared", loadNothing).isComplete);
@@ -123,7 +125,8 @@ void TestTrials::aClaimedRunIsAwaitedAndTakenOverWhenFreed()
 {
     QVERIFY(compare::createSharedFolder(at("claimed")));
     auto claim = compare::claimRun(at("claimed"), m_plan.runs.front());
-    QVERIFY(claim && *claim);
+    QVERIFY(claim);
+    QVERIFY(*claim);
     const auto started = Comparison::start(m_plan, load, {.folder = at("claimed"), .threads = 1});
     QVERIFY(started);
     QTRY_COMPARE_WITH_TIMEOUT((*started)->rows().size(), std::size_t(7), 60000);
@@ -309,7 +312,8 @@ void TestTrials::aSearchOfVersion31IsReadButNotContinued()
     QVERIFY(old->isComplete);
     QCOMPARE(old->rows.at(0).timeToTargetS, made.rows.at(0).timeToTargetS);
     const auto resumed = Comparison::start(old->plan, load, {.folder = folder, .resume = true});
-    QVERIFY(!resumed && resumed.error().str().find("earlier version") != std::string::npos);
+    QVERIFY(!resumed);
+    QVERIFY(resumed.error().str().find("earlier version") != std::string::npos);
 }
 
 void TestTrials::aFailureToResumeKeepsTheCheckpoint()

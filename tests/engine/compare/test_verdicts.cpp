@@ -75,7 +75,8 @@ void TestVerdicts::aVariantThatLosesTheTargetNeitherWinsNorTies()
     const ComparisonResult result =
         compared({.scenario = attacked, .seeds = {1, 2, 3, 4, 5}, .rules = {plain, guarded}});
     QCOMPARE(result.variants[0].reached, 5);
-    QVERIFY(result.variants[0].hasLostTarget && !result.variants[1].hasLostTarget);
+    QVERIFY(result.variants[0].hasLostTarget);
+    QVERIFY(!result.variants[1].hasLostTarget);
     QVERIFY(says(result.verdict, "^guarded wins: it reaches 80 % in .* and keeps it, while plain falls back to"));
     QCOMPARE(report::variantTable(result).rows[0].cells[1].str(), std::string("fell back"));
 

@@ -246,7 +246,8 @@ void TestPlatform::parallelAtomicWritesAllSucceed()
 void TestPlatform::aSecondWriterStopsTheFirst()
 {
     auto first = platform::AppendFile::create(path("contested.csv"));
-    QVERIFY(first && first->append("header\n"));
+    QVERIFY(first);
+    QVERIFY(first->append("header\n"));
     const platform::FileMark checkpoint = first->mark();
     QVERIFY(first->append("first\n"));
     auto second = platform::AppendFile::resume(path("contested.csv"), checkpoint);

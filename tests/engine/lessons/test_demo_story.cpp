@@ -43,7 +43,8 @@ private Q_SLOTS:
             qInfo("missed %.3f and %.3f, false alarms %.3f and %.3f", before.missed, after.missed, before.falseAlarms,
                   after.falseAlarms);
             QVERIFY(after.missed < 0.5 * before.missed);
-            QVERIFY(before.bytesSent == 0 && after.bytesSent > 0);
+            QVERIFY(before.bytesSent == 0);
+            QVERIFY(after.bytesSent > 0);
 
             // The run's own last evaluation is a second source of the answers.
             QCOMPARE(before.examples.size(), 3U);
@@ -57,7 +58,7 @@ private Q_SLOTS:
     {
         for (int seed = 1; seed <= test::seeds(20); ++seed) {
             const auto broken = start(scenarioOf(DemoRun::broken, seed));
-            const Fault cut = broken->scenario().faults.front();
+            const Intervention cut = broken->scenario().interventions.front();
             const auto accuracyAt = [&](double timeS, int worker) {
                 broken->runUntil(timeS);
                 return broken->evaluate({worker}, {.samples = 400})->accuracy;
@@ -67,7 +68,9 @@ private Q_SLOTS:
             const double cutOff = accuracyAt(cut.atS + *cut.forS - 0.1, kDemoCutWorker);
             const double returned = accuracyAt(30.0, kDemoCutWorker);
             qInfo("before %.2f, the others %.2f, cut off %.2f, returned %.2f", before, others, cutOff, returned);
-            QVERIFY(cutOff < before && others > 0.6 && returned > 0.9);
+            QVERIFY(cutOff < before);
+            QVERIFY(others > 0.6);
+            QVERIFY(returned > 0.9);
         }
     }
 
@@ -78,10 +81,13 @@ private Q_SLOTS:
                 report::demoEnding({.missed = 0.4}, {.missed = missed, .falseAlarms = falseAlarms});
             return QString::fromStdString(ending.headline.str() + ending.costs.items.back().name.str()).contains(words);
         };
-        QVERIFY(says(0.0, 0.0, "find the defects") && says(0.0, 0.0, "the same as alone"));
+        QVERIFY(says(0.0, 0.0, "find the defects"));
+        QVERIFY(says(0.0, 0.0, "the same as alone"));
         QVERIFY(says(0.2, 0.0, "miss fewer defects."));
-        QVERIFY(says(0.0, 0.3, "reject more good parts") && says(0.0, 0.3, "against 0 % alone"));
-        QVERIFY(says(0.39, 0.0, "did not help") && says(0.6, 0.0, "did not help"));
+        QVERIFY(says(0.0, 0.3, "reject more good parts"));
+        QVERIFY(says(0.0, 0.3, "against 0 % alone"));
+        QVERIFY(says(0.39, 0.0, "did not help"));
+        QVERIFY(says(0.6, 0.0, "did not help"));
     }
 
     void theDemoAndTheFirstExampleTrainAlike()

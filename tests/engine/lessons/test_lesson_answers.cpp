@@ -114,11 +114,13 @@ void TestLessonAnswers::resultsAreAsTypicalAsTheLessonsState()
             if (found == m_answers.end()) {
                 continue;
             }
-            QVERIFY2(step.typical && step.scenario().seed + 2 <= std::uint64_t(kTypicalSeeds), found->first.c_str());
+            QVERIFY2(step.typical, found->first.c_str());
+            QVERIFY2(step.scenario().seed + 2 <= std::uint64_t(kTypicalSeeds), found->first.c_str());
             const auto [minimum, median, maximum] = *step.typical;
             const double tolerance = step.observed == "time_to_target" ? 1.0 : 0.04;  // Processors round differently.
             for (const double measured : found->second) {
-                QVERIFY2(measured > minimum - tolerance && measured < maximum + tolerance, found->first.c_str());
+                QVERIFY2(measured > minimum - tolerance, found->first.c_str());
+                QVERIFY2(measured < maximum + tolerance, found->first.c_str());
             }
             const double own = found->second[0];
             QVERIFY2(std::abs(own - median) < 0.25 * (maximum - minimum) + tolerance, found->first.c_str());
@@ -227,7 +229,8 @@ void TestLessonAnswers::adaptiveExchangeIsSoonerButEndsLower()
         }
     }
     QVERIFY(std::abs(lead.at("traffic_share")) < 0.03);
-    QVERIFY(lead.at("time_to_target") < 0.0 && lead.at("accuracy_mean") < 0.0);
+    QVERIFY(lead.at("time_to_target") < 0.0);
+    QVERIFY(lead.at("accuracy_mean") < 0.0);
 }
 
 QTEST_APPLESS_MAIN(TestLessonAnswers)

@@ -174,7 +174,8 @@ private Q_SLOTS:
               {site({"a", "b"}, {}, first.columns), "A has a class of good parts, and B has none"},
               {site({"OK", "NG"}, 1, first.columns), "The class \"NG\" is the good one on B"}}) {
             const Result<Scenario> refused = agree({first, second}, 0, StudyRecipe::linearTable);
-            QVERIFY2(!refused && refused.error().str().starts_with(words), words);
+            QVERIFY2(!refused, words);
+            QVERIFY2(refused.error().str().starts_with(words), words);
         }
         const Result<Scenario> foreign =
             agree({site({"cat", "dog"}, {}), site({"猫", "犬"}, {})}, 0, StudyRecipe::fromScratch);

@@ -43,7 +43,8 @@ private Q_SLOTS:
         }
         const std::vector<nlohmann::json> lines = auditLines(path);
         QCOMPARE(lines.size(), 3U);
-        QVERIFY(lines[1]["address"] == "10.0.0.2" && !lines[1].contains("repeats"));
+        QVERIFY(lines[1]["address"] == "10.0.0.2");
+        QVERIFY(!lines[1].contains("repeats"));
         QVERIFY(lines[2]["repeats"] == 600);
 
         std::filesystem::rename(path, path + ".1");

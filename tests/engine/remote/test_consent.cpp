@@ -28,9 +28,10 @@ struct Site {
         std::string csv = "width,height,weight,result\n";
         for (int row = 0; row < rows; ++row) {
             const bool isDefect = row % 4 == 0;
-            csv += std::to_string(random.normal() + (isDefect && kind == "wide" ? 5 : 0)) + "," +
-                   std::to_string(random.normal() + (isDefect && kind == "tall" ? 5 : 0)) + "," +
-                   (row == 1 ? kRareCell : std::to_string(700 + 20 * random.normal())) + "," +
+            const double width = random.normal() + (isDefect && kind == "wide" ? 5 : 0);
+            const double height = random.normal() + (isDefect && kind == "tall" ? 5 : 0);
+            const std::string weight = row == 1 ? kRareCell : std::to_string(700 + 20 * random.normal());
+            csv += std::to_string(width) + "," + std::to_string(height) + "," + weight + "," +
                    (isDefect ? kind : "OK") + "\n";
         }
         options.scenario->name = "secret-name";
@@ -141,7 +142,9 @@ private Q_SLOTS:
             leader.insider.sendPayload(LogEntries{{1, 0.0, FlowCommand::stop}});
             return rig.hasAudited("B", {"Mallory", "not-allowed"}) && rig.hasAudited("B", {"\"A\"", "not-allowed"});
         }));
-        QVERIFY(!late.latest<StatusReport>() && !late.latest<SnapshotReply>() && !late.latest<StudyShare>());
+        QVERIFY(!late.latest<StatusReport>());
+        QVERIFY(!late.latest<SnapshotReply>());
+        QVERIFY(!late.latest<StudyShare>());
         QVERIFY(!leader.insider.latest<SnapshotReply>());
         QVERIFY(!site.hasEnded());
         const std::string& received = leader.insider.receivedBytes;
@@ -173,8 +176,8 @@ private Q_SLOTS:
         if (change == 2) {
             rig.joinAsInsider("Mallory");
         }
-        leader.offer = {1, leader.insider.board.mesh().members(),
-                        change == 1 ? StudyRecipe::neuralTable : StudyRecipe::linearTable, change == 0 ? 0.5 : 0.05};
+        const StudyRecipe recipe = change == 1 ? StudyRecipe::neuralTable : StudyRecipe::linearTable;
+        leader.offer = {1, leader.insider.board.mesh().members(), recipe, change == 0 ? 0.5 : 0.05};
         QVERIFY(rig.until([&] {
             return leader.insider.sendPayload(LeaderHeartbeat{{}, leader.offer, 1000}), site.hasEnded();
         }));
@@ -196,7 +199,8 @@ private Q_SLOTS:
         StudyOptions elsewhere = site.options;
         elsewhere.folder += "-2";
         const Result<Study> second = site.node.takePart({leader.offer}, elsewhere);
-        QVERIFY(!second && second.error().str().find("busy") != std::string::npos);
+        QVERIFY(!second);
+        QVERIFY(second.error().str().find("busy") != std::string::npos);
         QVERIFY(std::filesystem::path(site.node.status().approvedFolder) == site.options.folder);
     }
 

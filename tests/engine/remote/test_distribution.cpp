@@ -125,7 +125,8 @@ private Q_SLOTS:
         }
         for (const std::string id : {"allreduce", "local-sgd", "diloco", "d-psgd", "push-sum", "update-gossip"}) {
             const Result<void> refused = check({"protocol.id=" + id});
-            QVERIFY2(!refused && refused.error().str().starts_with("B and C cannot reach each other"), id.c_str());
+            QVERIFY2(!refused, id.c_str());
+            QVERIFY2(refused.error().str().starts_with("B and C cannot reach each other"), id.c_str());
         }
         QVERIFY(check({"topology.id=ring"}));
         pcs[2].unreachable = {"B", "D"};
@@ -160,10 +161,10 @@ private Q_SLOTS:
     {
         const auto log = *CommandLog::create(7, {toJson(*makeDistributedScenario(withSettings({}), {"A"}))});
         for (const std::size_t size : {30000, 300, 0}) {
-            while (log->issue(0.0, EndFaults{std::vector<std::uint64_t>(size)})) {}
+            while (log->issue(0.0, EndInterventions{std::vector<std::uint64_t>(size)})) {}
         }
         QVERIFY(encodeEnvelope({7, log->entries()}).size() < transport::Socket::kMaxFrameBytes * 3 / 4);
-        const LogEntries more{{1, 0.0, EndFaults{std::vector<std::uint64_t>(100)}}, {2, 0.0, FlowCommand::stop}};
+        const LogEntries more{{1, 0.0, EndInterventions{std::vector<std::uint64_t>(100)}}, {2, 0.0, FlowCommand::stop}};
         QCOMPARE(log->add(more), kMalformed);
         QCOMPARE(log->entries().back().id, 2U);
         QVERIFY(log->issue(0.0, FlowCommand::stop).error().str().starts_with("This run has reached the limit of"));

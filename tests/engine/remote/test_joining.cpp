@@ -169,7 +169,8 @@ private Q_SLOTS:
         const Insider& impostor = rig.leadAsInsider("A");
         const Door real;
         const NodeStatus status = rig.join("B", real.invitation.code().text()).status();
-        QVERIFY(!status.isConnected && says(status.problem, "shows another code"));
+        QVERIFY(!status.isConnected);
+        QVERIFY(says(status.problem, "shows another code"));
         QVERIFY(impostor.board.mesh().refused.empty());  // It has not even been connected to.
         QCOMPARE(impostor.board.mesh().members().size(), 1U);
     }

@@ -139,11 +139,11 @@ private Q_SLOTS:
         RunUpdate update;
         const auto now = [&] { return run->drain(update), update.status; };
         QTRY_VERIFY_WITH_TIMEOUT(now().steps > 40, kWaitMs);
-        Fault crash;
+        Intervention crash;
         crash.workers = {3};
         run->post(crash);
         QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::crashed, kWaitMs);
-        run->endFaults({now().faults->active().front().id});
+        run->endInterventions({now().interventions->active().front().id});
         QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::running, kWaitMs);
         run->pause();
         std::uint64_t steps = 0;
@@ -310,12 +310,12 @@ private Q_SLOTS:
                                                      {7, EventKind::nodeSilent, "X", ""}}) {
             outages.update(event);
         }
-        const std::vector<FaultInstance> all = outages.combinedWith({});
+        const std::vector<InterventionInstance> all = outages.combinedWith({});
         QCOMPARE(all.size(), 2U);
-        QVERIFY(all[0].fault.workers == (std::vector{2, 3}));
-        QVERIFY(all[0].fault.atS == 2);
+        QVERIFY(all[0].intervention.workers == (std::vector{2, 3}));
+        QVERIFY(all[0].intervention.atS == 2);
         QVERIFY(all[0].endedS == 6);
-        QVERIFY(all[1].fault.kind == FaultKind::partition);
+        QVERIFY(all[1].intervention.kind == InterventionKind::partition);
         QVERIFY(all[1].isActive());
     }
 
@@ -437,8 +437,8 @@ private Q_SLOTS:
             leader.run = 7;
             QVERIFY(rig.until([&] { return leader.sendPayload(manifest), member.joinedRun().has_value(); }));
             RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 0);
-            Fault fault;
-            fault.kind = FaultKind(2 * seed);
+            Intervention fault;
+            fault.kind = InterventionKind(2 * seed);
             fault.workers = {1};
             fault.forS = 0.1;
             const LeaderHeartbeat heartbeat{
@@ -448,7 +448,7 @@ private Q_SLOTS:
             QVERIFY(rig.until([&] {
                 for (const Payload& payload :
                      std::vector<Payload>{heartbeat, StudyShares(), SnapshotRequest(), reportOfB(),
-                                          LogEntries{{random(), 0.0, fault}, {random(), 0.0, EndFaults{{1}}}}}) {
+                                          LogEntries{{random(), 0.0, fault}, {random(), 0.0, EndInterventions{{1}}}}}) {
                     leader.send({mutated(encodeEnvelope({leader.run, payload}), random)}, rounds % 2 == 0);
                 }
                 for (const ClusterNodeStatus& pc : member.status().nodes) {

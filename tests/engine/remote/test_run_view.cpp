@@ -53,7 +53,8 @@ private Q_SLOTS:
         for (const char* name :
              {"lab-factories", "playground", "lab-slow-pc", "lab-unreliable-network", "lab-averaging"}) {
             const Result<Scenario> scenario = withWorkerPerNode(example(name), pcs);
-            QVERIFY2(scenario && scenario->workers.names == pcs, name);
+            QVERIFY2(scenario, name);
+            QVERIFY2(scenario->workers.names == pcs, name);
         }
         QVERIFY(!withWorkerPerNode(example("playground", {"protocol.id=rule"}), pcs));
     }
@@ -69,11 +70,13 @@ private Q_SLOTS:
         const std::string frame = writer.add(quiet, start + 1s).value();
 
         RunViewReader reader(run.scenario);
-        QVERIFY(reader.add(frame) && reader.add(frame));
+        QVERIFY(reader.add(frame));
+        QVERIFY(reader.add(frame));
         RunUpdate seen;
         reader.drain(seen);
         QCOMPARE(seen.status.state, RunState::finished);
-        QVERIFY(seen.status.faults->isDown(1) && seen.status.faults->all() == run.update.status.faults->all());
+        QVERIFY(seen.status.interventions->isDown(1));
+        QVERIFY(seen.status.interventions->all() == run.update.status.interventions->all());
         QCOMPARE(seen.delta.records.size(), 1U);
         const Record& sent = run.update.delta.records.back();
         const Record& got = seen.delta.records.back();
@@ -110,7 +113,7 @@ private Q_SLOTS:
             QVERIFY(reader.add(RunViewWriter().add(run.update).value()));
             RunUpdate seen;
             reader.drain(seen);
-            QVERIFY(seen.status.faults->all() == run.update.status.faults->all());
+            QVERIFY(seen.status.interventions->all() == run.update.status.interventions->all());
             QCOMPARE(seen.delta.events.size(), run.update.delta.events.size());
         }
     }
@@ -129,7 +132,8 @@ private Q_SLOTS:
             }
         }
         qInfo("%d frames and %zu bytes in 10 s", frames, bytes);
-        QVERIFY(frames >= 15 && double(bytes) < 10.5 * RunViewWriter::kBytesPerSecond);
+        QVERIFY(frames >= 15);
+        QVERIFY(double(bytes) < 10.5 * RunViewWriter::kBytesPerSecond);
     }
 
     void aChangedFrameIsRefusedOrSafeToDraw()
@@ -154,18 +158,22 @@ private Q_SLOTS:
                 accepted += reader.add(changed) ? 1 : 0;
                 RunUpdate seen;
                 reader.drain(seen);
-                QVERIFY(seen.status.workers.size() == 3 && std::isfinite(seen.status.timeS));
-                for (const FaultInstance& each : seen.status.faults->all()) {
-                    QVERIFY(std::ranges::all_of(each.fault.workers, [](int worker) { return worker < 3; }));
+                QVERIFY(seen.status.workers.size() == 3);
+                QVERIFY(std::isfinite(seen.status.timeS));
+                for (const InterventionInstance& each : seen.status.interventions->all()) {
+                    QVERIFY(std::ranges::all_of(each.intervention.workers, [](int worker) { return worker < 3; }));
                 }
                 for (const MessageTrace& trace : seen.delta.messages) {
-                    QVERIFY(std::min(trace.from, trace.to) >= 0 && std::max(trace.from, trace.to) < 3);
+                    QVERIFY(std::min(trace.from, trace.to) >= 0);
+                    QVERIFY(std::max(trace.from, trace.to) < 3);
                 }
                 for (const Record& record : seen.delta.records) {
                     for (int worker = 0; const WorkerRow& row : record.workers) {
                         const DecisionMap map = row.decisionMap ? *row.decisionMap : DecisionMap();
-                        QVERIFY(row.worker == worker++ && std::ssize(map.cells) == map.side * map.side);
-                        QVERIFY(row.testAccuracy <= 1.0 && !std::isinf(row.trainLoss.value_or(0.0)));
+                        QVERIFY(row.worker == worker++);
+                        QVERIFY(std::ssize(map.cells) == map.side * map.side);
+                        QVERIFY(row.testAccuracy <= 1.0);
+                        QVERIFY(!std::isinf(row.trainLoss.value_or(0.0)));
                     }
                 }
             }

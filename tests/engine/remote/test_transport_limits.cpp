@@ -183,7 +183,8 @@ private Q_SLOTS:
         table.send(kPeer, Lane::bulk, {"model"});
         // The socket cannot send, so the connection that was chosen breaks.
         QVERIFY(renewed->isBroken);
-        QVERIFY(!stale->isBroken && !slower->isBroken);
+        QVERIFY(!stale->isBroken);
+        QVERIFY(!slower->isBroken);
     }
 
     /// The member hears of its connection only after ZeroMQ has closed it and the system has reused the descriptor.

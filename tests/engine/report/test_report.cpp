@@ -152,7 +152,8 @@ void TestReport::aRunBecomesADocument()
     const std::vector<report::FaultSpan> faults = faultSpansOf(document);
     QCOMPARE(faults.size(), std::size_t(1));
     QCOMPARE(faults[0].name.str(), std::string("Down: 1"));
-    QVERIFY(faults[0].from == 1.0 && faults[0].to == 2.0);
+    QVERIFY(faults[0].from == 1.0);
+    QVERIFY(faults[0].to == 2.0);
     const auto* matrix = firstBlock<report::FigureRow>(sectionOf(document, "The exported model, by class"));
     QCOMPARE(std::get<report::HeatMap>(matrix->figures.at(0)).cells.size(), std::size_t(4));
     QVERIFY(isWhole(document));
@@ -211,8 +212,8 @@ void TestReport::aFaultInjectedByHandIsReported()
 {
     const QTemporaryDir dir;
     Scenario scenario = crashing();
-    const Fault crash = scenario.faults.front();
-    scenario.faults.clear();
+    const Intervention crash = scenario.interventions.front();
+    scenario.interventions.clear();
     scenario.clock = Clock::live;
     scenario.stop = {.seconds = 1.0};
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -230,7 +231,7 @@ void TestReport::aStoppedRunListsOnlyTheFaultsThatHappened()
     const Scenario scenario = crashing();
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = startRun(scenario, {.folder = folder, .horizonS = 0.0});
-    run->runUntil(scenario.faults.front().atS / 2);
+    run->runUntil(scenario.interventions.front().atS / 2);
     run->requestStop();
     run->wait();
     const QStringList texts = textsOf(read(folder));
@@ -425,7 +426,7 @@ void TestReport::withoutATargetNoneIsMentioned()
     Scenario scenario = crashing();
     scenario.evaluation.goal = 0.0;
     scenario.evaluation.metric = Metric::balancedAccuracy;
-    scenario.faults.clear();
+    scenario.interventions.clear();
     scenario.stop = {.steps = 120};
     // A linear model does not learn the stripes, and would get no verdict.
     const std::string varied = QByteArray::fromStdString(smallWithoutTarget()).replace("softmax", "mlp").toStdString();
@@ -458,7 +459,8 @@ void TestReport::faultsThatCannotBeReadAreNotDenied()
     events.close();
     for (const std::string& each : {folder, folder + "/runs/gosgd-1"}) {
         const QString text = textsOf(read(each)).join(' ');
-        QVERIFY(text.contains("They took place") && !text.contains("No worker or link failed"));
+        QVERIFY(text.contains("They took place"));
+        QVERIFY(!text.contains("No worker or link failed"));
     }
 }
 

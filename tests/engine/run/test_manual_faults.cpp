@@ -3,7 +3,7 @@
 // Labels: property threads
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/metrics/fault_history.h"
+#include "engine/run/metrics/intervention_history.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"
@@ -25,7 +25,7 @@ std::vector<std::uint64_t> activeIds(Run& run)
     RunUpdate update;
     run.drain(update);
     std::vector<std::uint64_t> ids;
-    for (const FaultInstance& each : update.status.faults->active()) {
+    for (const InterventionInstance& each : update.status.interventions->active()) {
         ids.push_back(each.id);
     }
     return ids;
@@ -40,7 +40,7 @@ void interfere(Run& run, RandomStream& random, double fromS, double untilS)
         std::vector<std::uint64_t> ids = activeIds(run);
         std::erase_if(ids, [&random](std::uint64_t) { return random.below(2) == 0; });
         if (random.below(3) == 0) {
-            run.endFaults(ids);
+            run.endInterventions(ids);
         } else {
             run.post(randomFault(random, true, hasServer));
         }
@@ -92,10 +92,10 @@ private Q_SLOTS:
         run->wait();
 
         const RunFiles files = *readRunFolder(folder);
-        const std::vector<Fault>& saved = files.document.scenario().faults;
-        QVERIFY(saved.size() > document.scenario().faults.size());
+        const std::vector<Intervention>& saved = files.document.scenario().interventions;
+        QVERIFY(saved.size() > document.scenario().interventions.size());
         for (const Scenario& start : {document.scenario(), files.document.scenario()}) {
-            FaultHistory history(start);
+            InterventionHistory history(start);
             for (const Event& event : files.events) {
                 history.add(event);
             }
@@ -126,7 +126,7 @@ private Q_SLOTS:
         run->wait();
 
         const ScenarioDocument ended = readRunFolder(folder)->document;
-        QVERIFY(ended.scenario().faults.size() > stopped.scenario().faults.size());
+        QVERIFY(ended.scenario().interventions.size() > stopped.scenario().interventions.size());
         QVERIFY(curvesOfRepeat(folder) == curvesIn(folder));
         QCOMPARE(ended.with({"protocol.id=downpour"})->scenario().protocol.parameters.at("tau"), 7.0);
     }
@@ -142,7 +142,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < kLoadedEvents; ++i) {
             run->resume();  // This only logs an event.
         }
-        run->post(faultOf(FaultKind::crash, {2}));
+        run->post(faultOf(InterventionKind::crash, {2}));
         run->runUntil(2.0);
         run->requestStop();
         run->wait();
@@ -150,9 +150,9 @@ private Q_SLOTS:
         const RunFiles files = *readRunFolder(folder);
         const ScenarioDocument& stopped = files.document;
         QCOMPARE(files.events.size(), kLoadedEvents);
-        QCOMPARE(stopped.scenario().faults.size(), document.scenario().faults.size() + 1);
+        QCOMPARE(stopped.scenario().interventions.size(), document.scenario().interventions.size() + 1);
         startRun(stopped.scenario(), {.folder = folder, .resume = true, .document = stopped})->wait();
-        QVERIFY(readFolderScenario(folder)->faults == stopped.scenario().faults);
+        QVERIFY(readFolderScenario(folder)->interventions == stopped.scenario().interventions);
     }
 };
 

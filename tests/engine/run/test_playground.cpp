@@ -37,7 +37,8 @@ Settings drawing(int yellow, int green)
 {
     std::string points;
     for (int i = 0; i < yellow + green; ++i) {
-        points += (i == 0 ? "[" : ", [") + std::to_string(0.5 + 0.001 * i) + (i < yellow ? ", 0.5, 0]" : ", 0.9, 1]");
+        const char* const opening = i == 0 ? "[" : ", [";
+        points += opening + std::to_string(0.5 + 0.001 * i) + (i < yellow ? ", 0.5, 0]" : ", 0.9, 1]");
     }
     return {"dataset.points.shape=drawn", "dataset.points.drawn=[" + points + "]"};
 }
@@ -163,7 +164,8 @@ private Q_SLOTS:
         for (const auto& [yellow, green, hint] :
              {std::tuple(0, 0, "yellow has 0"), std::tuple(50, 0, "green has 0"), std::tuple(3, 50, "yellow has 3")}) {
             const Result<DatasetPtr> data = datasets::load(playground(drawing(yellow, green)).scenario().dataset);
-            QVERIFY(!data && data.error().str().find(hint) != std::string::npos);
+            QVERIFY(!data);
+            QVERIFY(data.error().str().find(hint) != std::string::npos);
         }
     }
 

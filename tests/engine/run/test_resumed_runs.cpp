@@ -207,7 +207,7 @@ void TestResumedRuns::anObserverOfAResumedRunGetsTheWholeHistory()
     }
     QCOMPARE(qsizetype(update.delta.events.size()), contentOf(folder() + "/events.csv").count('\n') - 1);
     QCOMPARE(update.delta.events.front().kind, EventKind::started);
-    QVERIFY(update.delta.events[1].fault.has_value());
+    QVERIFY(update.delta.events[1].intervention.has_value());
 }
 
 void TestResumedRuns::aFinishedRunIsLeftAlone()

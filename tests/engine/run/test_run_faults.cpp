@@ -36,13 +36,13 @@ void TestRunFaults::othersSurviveACrashAndARejoinerTakesAPeersParameters()
 {
     const auto run = startRun(vectors(4, 1.0, 0.2));
     Watcher watcher(*run);
-    run->post(faultOf(FaultKind::crash, {1}));
+    run->post(faultOf(InterventionKind::crash, {1}));
     QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].state == WorkerState::crashed; }));
     const std::uint64_t stepsOfCrashed = watcher.update.status.workers[1].steps;
     const std::uint64_t stepsOfOther = watcher.update.status.workers[0].steps;
     QVERIFY(watcher.until([&] { return watcher.update.status.workers[0].steps > stepsOfOther + 50; }));
     QCOMPARE(watcher.update.status.workers[1].steps, stepsOfCrashed);
-    run->post(faultOf(FaultKind::rejoin, {1}));
+    run->post(faultOf(InterventionKind::rejoin, {1}));
     QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].steps > stepsOfCrashed; }));
     const auto rejoined = std::find_if(watcher.events.begin(), watcher.events.end(),
                                        [](const Event& e) { return e.kind == EventKind::rejoined; });
@@ -55,9 +55,9 @@ void TestRunFaults::aWorkerWithoutPeersRejoinsWithItsOwnState()
     Scenario scenario = vectors(2, 1.0, 0.5);
     const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
     Watcher watcher(*run);
-    run->post(faultOf(FaultKind::crash, {0, 1}));
+    run->post(faultOf(InterventionKind::crash, {0, 1}));
     QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
-    run->post(faultOf(FaultKind::rejoin, {0}));
+    run->post(faultOf(InterventionKind::rejoin, {0}));
     QVERIFY(watcher.until([&] { return watcher.saw("rejoined"); }));
     QCOMPARE(watcher.events.back().detail, std::string());
 }
@@ -65,7 +65,7 @@ void TestRunFaults::aWorkerWithoutPeersRejoinsWithItsOwnState()
 void TestRunFaults::slowingOneWorkerSlowsOnlyThatOne()
 {
     const auto run = startRun(vectors(4, 4.0, 0.0));
-    Fault slow = faultOf(FaultKind::slow, {2});
+    Intervention slow = faultOf(InterventionKind::slow, {2});
     slow.factor = 4.0;
     run->post(slow);
     Watcher watcher(*run);
@@ -82,7 +82,7 @@ void TestRunFaults::aPartitionMakesIslandsAndHealingEndsThem()
 {
     const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
     Watcher watcher(*run);
-    Fault cut = faultOf(FaultKind::partition);
+    Intervention cut = faultOf(InterventionKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
     run->post(cut);
     std::optional<Record> record;
@@ -91,7 +91,7 @@ void TestRunFaults::aPartitionMakesIslandsAndHealingEndsThem()
     QCOMPARE(record->groups[0].workers, (std::vector<int>{0, 1}));
     QVERIFY(record->groups[1].testAccuracy > 0.0);
     QCOMPARE(watcher.update.status.islands.size(), std::size_t(2));
-    run->post(faultOf(FaultKind::heal));
+    run->post(faultOf(InterventionKind::heal));
     QVERIFY(watcher.until([&] { return (record = watcher.newestEvaluated())->groups.empty(); }));
     QVERIFY(record->averagedModelAttainable);
 }
@@ -99,14 +99,14 @@ void TestRunFaults::aPartitionMakesIslandsAndHealingEndsThem()
 void TestRunFaults::timelineActsAtItsTimes()
 {
     Scenario scenario = vectors(4, 2.0, 0.2);
-    Fault crash = faultOf(FaultKind::crash, {3});
+    Intervention crash = faultOf(InterventionKind::crash, {3});
     crash.atS = 0.1;
     crash.forS = 0.1;
-    Fault loss = faultOf(FaultKind::network);
+    Intervention loss = faultOf(InterventionKind::network);
     loss.atS = 0.15;
     loss.loss = 1.0;
     loss.forS = 0.1;
-    scenario.faults = {crash, loss};
+    scenario.interventions = {crash, loss};
     const auto run = startRun(scenario);
     Watcher watcher(*run);
     QVERIFY(watcher.until([&] { return watcher.saw("rejoined") && watcher.saw("network-end"); }));
@@ -125,9 +125,9 @@ void TestRunFaults::timelineActsAtItsTimes()
 void TestRunFaults::withAllWorkersCrashedTheRunIsStalled()
 {
     Scenario scenario = vectors(3, 1.0, 0.2);
-    Fault crash = faultOf(FaultKind::crash, {0, 1, 2});
+    Intervention crash = faultOf(InterventionKind::crash, {0, 1, 2});
     crash.atS = 0.05;
-    scenario.faults = {crash};
+    scenario.interventions = {crash};
     const auto run = startRun(scenario);
     QCOMPARE(run->wait().outcome, RunState::stalled);
 }
@@ -136,10 +136,10 @@ void TestRunFaults::withAWatcherAStalledRunWaits()
 {
     const auto run = startRun(vectors(3, 1.0, 0.2), {.folder = {}, .threads = 0, .waitWhenStalled = true});
     Watcher watcher(*run);
-    run->post(faultOf(FaultKind::crash, {0, 1, 2}));
+    run->post(faultOf(InterventionKind::crash, {0, 1, 2}));
     QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
     QVERIFY(!run->hasEnded());
-    run->post(faultOf(FaultKind::rejoin, {0, 1, 2}));
+    run->post(faultOf(InterventionKind::rejoin, {0, 1, 2}));
     QVERIFY(watcher.until([&] {
         return watcher.update.status.state == RunState::running &&
                watcher.update.status.workers[2].state == WorkerState::running;
@@ -165,8 +165,8 @@ void TestRunFaults::waitingForRepliesInFlightIsNotAStall()
 void TestRunFaults::corruptParametersAreRejectedAndCounted()
 {
     Scenario scenario = vectors(3, 0.0, 1.0);
-    Fault corrupt = faultOf(FaultKind::corrupt, {0});
-    scenario.faults = {corrupt};
+    Intervention corrupt = faultOf(InterventionKind::corrupt, {0});
+    scenario.interventions = {corrupt};
     scenario.stop.steps = 3000;
     const auto run = startRun(scenario);
     const Summary& summary = run->wait();
@@ -181,8 +181,8 @@ void TestRunFaults::commandsActAndAreLogged()
 {
     const auto run = startRun(vectors(4, 1.0, 0.2));
     Watcher watcher(*run);
-    run->post(faultOf(FaultKind::crash, {1}));
-    Fault probability = faultOf(FaultKind::probability);
+    run->post(faultOf(InterventionKind::crash, {1}));
+    Intervention probability = faultOf(InterventionKind::probability);
     probability.probability = 0.7;
     run->post(probability);
     QVERIFY(watcher.until([&] { return watcher.saw("crash") && watcher.saw("probability"); }));

@@ -205,7 +205,8 @@ private Q_SLOTS:
         rig.round();
         const SeenModels after{{{1.0, rig.scored(0), false}}};
         const double shareLeft = after.largestDifference(rig.scored(1)) / distanceBefore;
-        QVERIFY(shareLeft > 0.2 && shareLeft < 0.3);
+        QVERIFY(shareLeft > 0.2);
+        QVERIFY(shareLeft < 0.3);
     }
 
     void everyProtocolTrainsTheSameWithItAndAfterACheckpoint_data()
@@ -241,7 +242,7 @@ private Q_SLOTS:
 
         RandomStream random(7, RandomPurpose::link, 1000);
         for (int round = 0; round < 80; ++round) {
-            const Fault fault = randomFault(random, /*corrupts=*/true);
+            const Intervention fault = randomFault(random, /*corrupts=*/true);
             for (Rig* rig : {&plain, &averaging, &restored}) {
                 if (round % 8 == 0) {
                     rig->serial.applyCommand(fault);
@@ -293,9 +294,9 @@ private Q_SLOTS:
             rig.round();
         }
         QVERIFY(rig.scored(1) != rig.latest(1));
-        Fault fault;
+        Intervention fault;
         fault.workers = {1};
-        for (const FaultKind kind : {FaultKind::crash, FaultKind::rejoin}) {
+        for (const InterventionKind kind : {InterventionKind::crash, InterventionKind::rejoin}) {
             fault.kind = kind;
             rig.serial.applyCommand(fault);
         }

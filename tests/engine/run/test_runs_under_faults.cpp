@@ -29,26 +29,26 @@ const char* const kBarrier =
     "model": {"id": "softmax"}, "training": {"clip_norm": 0, "batch": 8}, "protocol": {"id": "allreduce"}, "clock": "simulated",
     "evaluation": {"every_s": 1, "samples": 50}, "stop": {"steps": 100000}})";
 
-Fault partitionAt(double atS, std::optional<double> forS = {})
+Intervention partitionAt(double atS, std::optional<double> forS = {})
 {
-    Fault fault = faultOf(FaultKind::partition);
+    Intervention fault = faultOf(InterventionKind::partition);
     fault.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
     fault.atS = atS;
     fault.forS = forS;
     return fault;
 }
 
-Fault planned(FaultKind kind, double atS, std::vector<int> workers = {}, std::optional<double> forS = {})
+Intervention planned(InterventionKind kind, double atS, std::vector<int> workers = {}, std::optional<double> forS = {})
 {
-    Fault fault = faultOf(kind, std::move(workers));
+    Intervention fault = faultOf(kind, std::move(workers));
     fault.atS = atS;
     fault.forS = forS;
     return fault;
 }
 
-Fault deadLink()
+Intervention deadLink()
 {
-    Fault fault = faultOf(FaultKind::link);
+    Intervention fault = faultOf(InterventionKind::link);
     fault.from = 0;
     fault.to = 1;
     fault.loss = 1.0;
@@ -64,17 +64,17 @@ RunStatus statusOf(Run& run)
 }
 
 /// Returns a scenario in which a second on the simulated clock corresponds to a tenth of a second on the live clock.
-Scenario onClock(Clock clock, std::vector<Fault> faults)
+Scenario onClock(Clock clock, std::vector<Intervention> faults)
 {
     Scenario scenario = scenarioFrom(kVectors);
     scenario.clock = clock;
     const double scale = clock == Clock::live ? 0.1 : 1.0;
     scenario.stop.seconds *= scale;
-    for (Fault& fault : faults) {
+    for (Intervention& fault : faults) {
         fault.atS *= scale;
         fault.forS = fault.forS ? std::optional(*fault.forS * scale) : std::nullopt;
     }
-    scenario.faults = std::move(faults);
+    scenario.interventions = std::move(faults);
     return scenario;
 }
 
@@ -108,15 +108,15 @@ private Q_SLOTS:
 void TestRunsUnderFaults::theEndOfATimedFaultLeavesLaterOnes()
 {
     QFETCH(Clock, clock);
-    const auto run = startRun(
-        onClock(clock, {partitionAt(1, 5), planned(FaultKind::crash, 1, {2}, 5), planned(FaultKind::heal, 2),
-                        planned(FaultKind::rejoin, 2, {2}), partitionAt(4), planned(FaultKind::crash, 4, {2})}));
+    const auto run = startRun(onClock(
+        clock, {partitionAt(1, 5), planned(InterventionKind::crash, 1, {2}, 5), planned(InterventionKind::heal, 2),
+                planned(InterventionKind::rejoin, 2, {2}), partitionAt(4), planned(InterventionKind::crash, 4, {2})}));
     run->wait();
     const RunStatus now = statusOf(*run);
-    QVERIFY(now.faults->isPartitionedBetween(0, 7));
+    QVERIFY(now.interventions->isPartitionedBetween(0, 7));
     QCOMPARE(now.islands.size(), std::size_t(2));
     QCOMPARE(now.workers[2].state, WorkerState::crashed);
-    QCOMPARE(now.faults->active().size(), std::size_t(2));
+    QCOMPARE(now.interventions->active().size(), std::size_t(2));
 }
 
 void TestRunsUnderFaults::aPartitionLastsWhileAnyOfItsFaultsIsActive()
@@ -137,8 +137,8 @@ void TestRunsUnderFaults::retransmissionAfterAPartitionDoesNotUndoTraining()
         Scenario scenario = scenarioFrom(kBarrier, {"protocol.id=gosgd", "protocol.probability=0.3", "seed=" + seed,
                                                     "network.delivery=reliable", "training.learning_rate=0.0002",
                                                     "training.momentum=0", "stop.seconds=6", "evaluation.samples=0"});
-        scenario.faults = {partitionAt(0.01, 3.0)};
-        scenario.faults.front().groups = {{0, 1}, {2, 3}};
+        scenario.interventions = {partitionAt(0.01, 3.0)};
+        scenario.interventions.front().groups = {{0, 1}, {2, 3}};
         const auto run = startRun(scenario);
         run->wait();
         RunUpdate update;
@@ -157,32 +157,32 @@ void TestRunsUnderFaults::aLastingDeadLinkStallsABarrier()
     QFETCH(Clock, clock);
     Scenario scenario = scenarioFrom(kBarrier);
     scenario.clock = clock;
-    scenario.faults = {deadLink()};
+    scenario.interventions = {deadLink()};
     QCOMPARE(startRun(scenario)->wait().outcome, RunState::stalled);
 }
 
 void TestRunsUnderFaults::aWatchedStallMakesNoTimePassAndEndsWithARestore()
 {
     Scenario scenario = scenarioFrom(kBarrier);
-    scenario.faults = {deadLink()};
+    scenario.interventions = {deadLink()};
     const auto run = startRun(scenario, {.folder = {}, .waitWhenStalled = true});
     QTRY_COMPARE_WITH_TIMEOUT(statusOf(*run).state, RunState::stalled, 20000);
     const RunStatus stalled = statusOf(*run);
     // Elapsed real time is under test: the clock must not count it while the run is stalled.
     QTest::qSleep(100);
     QCOMPARE(statusOf(*run).timeS, stalled.timeS);
-    run->endFaults(activeIdsOf(*stalled.faults));
+    run->endInterventions(activeIdsOf(*stalled.interventions));
     QTRY_VERIFY_WITH_TIMEOUT(statusOf(*run).steps > stalled.steps + 40, 20000);
 }
 
 void TestRunsUnderFaults::aStandstillIsReportedWhileItLasts()
 {
     Scenario scenario = scenarioFrom(kBarrier);
-    Fault apart = faultOf(FaultKind::partition);
+    Intervention apart = faultOf(InterventionKind::partition);
     apart.groups = {{0, 1}};
     apart.atS = 1.0;
     apart.forS = 20.0;
-    scenario.faults = {apart};
+    scenario.interventions = {apart};
     const auto run = startRun(scenario, {.folder = {}, .horizonS = 0.5});
     QVERIFY(run->runUntil(0.9));
     QCOMPARE(statusOf(*run).standstillS, 0.0);
@@ -195,7 +195,7 @@ void TestRunsUnderFaults::aStandstillIsReportedWhileItLasts()
 
 void TestRunsUnderFaults::aWorkerWithOnlyDeadLinksIsAnIsland()
 {
-    Fault links = faultOf(FaultKind::link, {3});
+    Intervention links = faultOf(InterventionKind::link, {3});
     links.loss = 1.0;
     links.atS = 1.0;
     const auto run = startRun(onClock(Clock::simulated, {links}), {.folder = {}, .horizonS = 0.5});
@@ -205,17 +205,17 @@ void TestRunsUnderFaults::aWorkerWithOnlyDeadLinksIsAnIsland()
 
 void TestRunsUnderFaults::oneOfSeveralFaultsCanBeEndedEarly()
 {
-    Fault dead = faultOf(FaultKind::link, {3});
+    Intervention dead = faultOf(InterventionKind::link, {3});
     dead.loss = 1.0;
     dead.forS = 9.0;
     dead.atS = 1.0;
     const auto run = startRun(onClock(Clock::simulated, {dead}), {.folder = {}, .horizonS = 0.5});
     QVERIFY(run->runUntil(2.0));
-    run->post(faultOf(FaultKind::slow, {5}, 4.0));
-    run->endFaults({statusOf(*run).faults->active().front().id});
+    run->post(faultOf(InterventionKind::slow, {5}, 4.0));
+    run->endInterventions({statusOf(*run).interventions->active().front().id});
     QVERIFY(run->runUntil(3.0));
-    QCOMPARE(statusOf(*run).faults->active().size(), std::size_t(1));
-    QVERIFY(!statusOf(*run).faults->hasLinkFaults());
+    QCOMPARE(statusOf(*run).interventions->active().size(), std::size_t(1));
+    QVERIFY(!statusOf(*run).interventions->hasLinkFaults());
     QVERIFY(statusOf(*run).islands.size() == 1);
 }
 
@@ -243,18 +243,18 @@ void TestRunsUnderFaults::theEventsOfAFolderGiveTheActiveFaults()
         if (random.below(8) < 7) {
             run->post(randomFault(random, true));
         } else {
-            run->endFaults(activeIdsOf(*statusOf(*run).faults));
+            run->endInterventions(activeIdsOf(*statusOf(*run).interventions));
         }
     }
     (void)run->runUntil(13.0);
     run->wait();
     const auto files = readRunFolder(folder);
     QVERIFY(bool(files));
-    ActiveFaults read(files->scenario, findProtocol(files->scenario.protocol.id)->hasServer);
+    ActiveInterventions read(files->scenario, findProtocol(files->scenario.protocol.id)->hasServer);
     for (const Event& event : files->events) {
         read.replay(event);
     }
-    QVERIFY(read.all() == statusOf(*run).faults->all());
+    QVERIFY(read.all() == statusOf(*run).interventions->all());
 }
 
 QTEST_GUILESS_MAIN(TestRunsUnderFaults)

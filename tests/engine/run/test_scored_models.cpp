@@ -205,7 +205,8 @@ void TestScoredModels::trainingAloneReportsNothingOfTheAverage()
         QVERIFY(inspectionErrorsOf(run.files.scenario, *run.files.summary).misses.value().rate() < 0.4);
         const std::string first = run.folder + "/first.onnx";
         const std::string output = run.folder + "/output.onnx";
-        QVERIFY(run.engine->exportModel(first, {0}) && run.engine->exportModel(output, {}));
+        QVERIFY(run.engine->exportModel(first, {0}));
+        QVERIFY(run.engine->exportModel(output, {}));
         QCOMPARE(contentOf(output), contentOf(first));
     }
 }
@@ -341,7 +342,8 @@ void TestScoredModels::everyRunHasAboutFortyEvaluations()
         Settings settings{"evaluation.every_s=0", "recording.every_s=3600"};
         settings.insert(settings.end(), length.begin(), length.end());
         const std::size_t evaluations = SmallRun(settings).files.records.size();
-        QVERIFY2(evaluations >= 40 && evaluations <= 70, std::to_string(evaluations).c_str());
+        QVERIFY2(evaluations >= 40, std::to_string(evaluations).c_str());
+        QVERIFY2(evaluations <= 70, std::to_string(evaluations).c_str());
     }
 }
 

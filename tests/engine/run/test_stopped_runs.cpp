@@ -40,7 +40,8 @@ private Q_SLOTS:
         const Summary saved = *readRunFolder(options.folder)->summary;
         QCOMPARE(saved.outcome, RunState::stopped);
         QVERIFY(saved.reason.str().ends_with("from 40 of the test samples and 16 of the workers."));
-        QVERIFY(QFile::exists(dir.filePath("model.onnx")) && !QFile::exists(dir.filePath("predictions.csv")));
+        QVERIFY(QFile::exists(dir.filePath("model.onnx")));
+        QVERIFY(!QFile::exists(dir.filePath("predictions.csv")));
 
         const Summary resumed = startRun(scenario, {.folder = options.folder, .resume = true})->wait();
         QCOMPARE(resumed.evaluation->sampleIndices.size(), stripes()->test.count());

@@ -58,7 +58,8 @@ DatasetPtr rowsAndColumns()
         const int label = image % 2;
         set->train.labels.push_back(std::uint16_t(label));
         for (int pixel = 0; pixel < 16; ++pixel) {
-            set->train.pixels.push_back((label == 0 ? pixel / 4 : pixel % 4) == 1 + image / 2 % 2 ? 200 : 50);
+            const int line = label == 0 ? pixel / 4 : pixel % 4;
+            set->train.pixels.push_back(line == 1 + image / 2 % 2 ? 200 : 50);
         }
     }
     set->test = set->train;
@@ -199,8 +200,8 @@ void TestTrainingSettings::everyProtocolSamplesBalanced()
     QFETCH(QString, setting);
     const double balanced = learnedGoodShare({setting.toStdString()}, {0});
     const double shuffled = learnedGoodShare({setting.toStdString(), "training.sampling=shuffle"}, {0});
-    QVERIFY2(balanced < 0.55 && shuffled > balanced + 0.25,
-             qPrintable(QStringLiteral("%1, %2").arg(balanced).arg(shuffled)));
+    QVERIFY2(balanced < 0.55, qPrintable(QStringLiteral("%1, %2").arg(balanced).arg(shuffled)));
+    QVERIFY2(shuffled > balanced + 0.25, qPrintable(QStringLiteral("%1, %2").arg(balanced).arg(shuffled)));
 }
 
 void TestTrainingSettings::workersBalanceTogetherUnlessTheyTrainAlone()

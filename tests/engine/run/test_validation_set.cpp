@@ -86,7 +86,8 @@ void TestValidationSet::theRunStopsWhenTheValidationSetReachesTheTarget()
     QVERIFY(run->wait().evaluation->accuracy < 0.25);
 
     const RunFiles files = *readRunFolder(path("run"));
-    QVERIFY(files.summary->usedValidation && hasValidationScores(files.records));
+    QVERIFY(files.summary->usedValidation);
+    QVERIFY(hasValidationScores(files.records));
     TargetAccuracyMonitor replayed(files.scenario);  // The window and comparisons follow the records like this.
     for (const Record& record : files.records) {
         replayed.add(record);
@@ -116,7 +117,8 @@ void TestValidationSet::withoutAValidationSetThereIsNoBestModel()
     auto data = std::make_shared<Dataset>(*validatedStripes(&Dataset::test));  // The first model tests best.
     data->validation = {};
     const auto run = finishedRun(data, {"evaluation.goal=0.01"});
-    QVERIFY(!run->wait().usedValidation && !run->wait().final.metrics.validationScore);
+    QVERIFY(!run->wait().usedValidation);
+    QVERIFY(!run->wait().final.metrics.validationScore);
     QVERIFY(run->wait().timeToTargetS);
     QVERIFY(contentOf(path("run/best.onnx")).isEmpty());
 

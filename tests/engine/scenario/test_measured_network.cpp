@@ -57,9 +57,9 @@ private Q_SLOTS:
         };
         const ScenarioDocument fast = withStep(slowed, 0.8);
         QCOMPARE(fast.scenario().stop.seconds, 10.0);
-        QCOMPARE(fast.scenario().faults.at(0).atS, 5.0);
-        QCOMPARE(fast.scenario().faults.at(0).forS, std::optional(1.0));
-        QVERIFY(withStep(fast, 100.0).scenario().faults == slowed.scenario().faults);
+        QCOMPARE(fast.scenario().interventions.at(0).atS, 5.0);
+        QCOMPARE(fast.scenario().interventions.at(0).forS, std::optional(1.0));
+        QVERIFY(withStep(fast, 100.0).scenario().interventions == slowed.scenario().interventions);
         QCOMPARE(withStep(fast, 100.0).scenario().stop.seconds, 40.0);
     }
 
@@ -120,7 +120,8 @@ private Q_SLOTS:
                                  "2027/01/04 Sent = 4, Received = 4, Lost = 0 (0% loss)", "01/04/2027 12:00",
                                  "64 bytes: time=21 ms\n64 bytes: time=35 ms\n64 bytes: time=24 ms"}) {
             const Result<PingSummary> ping = readPingOutput(text);
-            QVERIFY2(!ping && ping.error().str().starts_with("This is not the end"), text);
+            QVERIFY2(!ping, text);
+            QVERIFY2(ping.error().str().starts_with("This is not the end"), text);
         }
         const Result<PingSummary> silent = readPingOutput("20 packets transmitted, 0 received, 100% packet loss");
         QVERIFY(silent.error().str().starts_with("None of the 20 pings was answered"));

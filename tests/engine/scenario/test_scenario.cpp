@@ -110,8 +110,8 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
     for (const char* text : {R"({"schema_version": 1})", "{}", R"({"stop": {}, "protocol": {}})"}) {
         // New keys need not be listed above, but a changed default would change the meaning of existing files.
         for (const auto& change : nlohmann::json::diff(expected, nlohmann::json::parse(toJson(parsed(text))))) {
-            QVERIFY2(change["op"] == "add" && !change["path"].get<std::string>().ends_with("/-"),
-                     change.dump().c_str());
+            QVERIFY2(change["op"] == "add", change.dump().c_str());
+            QVERIFY2(!change["path"].get<std::string>().ends_with("/-"), change.dump().c_str());
         }
     }
 }
@@ -192,7 +192,10 @@ void TestScenario::everyValueOfADocumentArrives()
     QVERIFY(t.schedule.epochs == 9);
     QVERIFY((t.schedule.atEpochs == std::vector<double>{1, 2}));
     const WorkersSpec& w = s.workers;
-    QVERIFY((w.count == 3 && w.speed == std::vector<double>{1, 0.5, 2} && w.stepMs == 5 && w.stepJitter == 0.5));
+    QVERIFY(w.count == 3);
+    QVERIFY((w.speed == std::vector<double>{1, 0.5, 2}));
+    QVERIFY(w.stepMs == 5);
+    QVERIFY(w.stepJitter == 0.5);
     QVERIFY((w.groups == Groups{{"Z", {2}}, {"A", {1, 0}}}));
     QCOMPARE(s.workerName(2), std::string("z"));
     QVERIFY((s.groupOfWorker() == std::vector<int>{1, 1, 0}));
@@ -206,19 +209,21 @@ void TestScenario::everyValueOfADocumentArrives()
     QVERIFY(n.loss == 0.5);
     QVERIFY(n.delivery == Delivery::reliable);
     QVERIFY(n.serverMs == 4);
-    QCOMPARE(s.faults.size(), std::size_t(5));
-    QVERIFY((s.faults[0].groups == std::vector<std::vector<int>>{{2}, {0}} && s.faults[0].forS == 2.0));
-    QVERIFY(s.faults[1].from == 0);
-    QVERIFY(s.faults[1].to == 2);
-    QVERIFY(s.faults[1].loss == 1.0);
-    QVERIFY(s.faults[1].bandwidthMbps == 4.0);
-    QVERIFY(!s.faults[1].latencyMs);
-    QVERIFY(!s.faults[1].forS);
-    QVERIFY(s.faults[1].atS == 2.0);
-    QVERIFY((s.faults[2].workers == std::vector<int>{2, 0} && s.faults[2].factor == 4));
-    QVERIFY(s.faults[3].mode == CorruptMode::noise);
-    QVERIFY(s.faults[4].probability == 0.5);
-    QVERIFY(s.faults[4].workers.empty());
+    QCOMPARE(s.interventions.size(), std::size_t(5));
+    QVERIFY((s.interventions[0].groups == std::vector<std::vector<int>>{{2}, {0}}));
+    QVERIFY(s.interventions[0].forS == 2.0);
+    QVERIFY(s.interventions[1].from == 0);
+    QVERIFY(s.interventions[1].to == 2);
+    QVERIFY(s.interventions[1].loss == 1.0);
+    QVERIFY(s.interventions[1].bandwidthMbps == 4.0);
+    QVERIFY(!s.interventions[1].latencyMs);
+    QVERIFY(!s.interventions[1].forS);
+    QVERIFY(s.interventions[1].atS == 2.0);
+    QVERIFY((s.interventions[2].workers == std::vector<int>{2, 0}));
+    QVERIFY(s.interventions[2].factor == 4);
+    QVERIFY(s.interventions[3].mode == CorruptMode::noise);
+    QVERIFY(s.interventions[4].probability == 0.5);
+    QVERIFY(s.interventions[4].workers.empty());
     QVERIFY(s.clock == Clock::simulated);
     QVERIFY(s.stop.epochs == 1);
     QVERIFY(s.stop.seconds == 2);
@@ -309,7 +314,8 @@ void TestScenario::twoSitesIsTheFirstScenario()
     QVERIFY(s.workers.stepMs == 30);
     QVERIFY(s.stop.epochs == 14);
     QVERIFY(s.training.schedule.kind == Schedule::step);
-    QVERIFY((s.training.schedule.atEpochs == std::vector<double>{11} && s.training.schedule.factor == 0.1));
+    QVERIFY(s.training.schedule.atEpochs == std::vector<double>{11});
+    QVERIFY(s.training.schedule.factor == 0.1);
 }
 
 void TestScenario::randomScenariosReadBackAsTheyWereWritten()
@@ -341,7 +347,7 @@ void TestScenario::settingsReplaceTheValuesOfTheDocument()
     QCOMPARE(s->protocol.parameters.at("probability"), 0.02);
     QCOMPARE(s->workers.stepMs, 0.0);
     QCOMPARE(s->name, std::string("other"));
-    QVERIFY(s->faults.empty());
+    QVERIFY(s->interventions.empty());
     QCOMPARE(s->network.loss, 0.001);
     QCOMPARE(s->title.at("en"), std::string("a = b"));
     QCOMPARE(s->training.learningRate, 0.1);
@@ -490,7 +496,7 @@ void TestScenario::aScenarioInMemoryIsCheckedToo()
     QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("seed: 18446744073709551615 is out of range; it must be between 0 and 9007199254740991"));
     s = {};
-    s.faults.resize(1);
+    s.interventions.resize(1);
     QCOMPARE(errorTextOf(checkScenario(s)),
              QStringLiteral("faults[0].workers: the list is empty; it must contain at least one number"));
 }

@@ -125,13 +125,17 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
         }
         // Ten thousand workers are allowed only for a vector workload, here with one value each.
         const bool many = field.path == "workers.count" || field.path.starts_with("workload_options");
-        const Scenario base = scenarioFrom(
-            field.path == "topology.id"      ? R"({"workers": {"count": 6}, "topology": {"id": "edges",
-                                               "edges": [[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 0]]}})"
-            : field.path == "model.backbone" ? R"({"model": {"id": "patch-head", "backbone": "dinov2-small"}})"
-            : many                           ? R"({"workload": "averaging", "workload_options": {"dimension": 10}})"
-                   : R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
-                                               "dataset": {"id": "points", "partition": {"classes": {"A": [1]}}}})");
+        const char* baseJson = R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
+                                               "dataset": {"id": "points", "partition": {"classes": {"A": [1]}}}})";
+        if (field.path == "topology.id") {
+            baseJson = R"({"workers": {"count": 6}, "topology": {"id": "edges",
+                                               "edges": [[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 0]]}})";
+        } else if (field.path == "model.backbone") {
+            baseJson = R"({"model": {"id": "patch-head", "backbone": "dinov2-small"}})";
+        } else if (many) {
+            baseJson = R"({"workload": "averaging", "workload_options": {"dimension": 10}})";
+        }
+        const Scenario base = scenarioFrom(baseJson);
         for (const std::string& value : values) {
             Scenario scenario = base;
             const Result<void> set = test::setKey(scenario, field.path, value);
@@ -193,8 +197,8 @@ void TestScenarioFields::faultsSurviveFewerWorkers()
     QVERIFY(test::setKey(s, "faults", R"([{"at_s": 1, "kind": "crash", "workers": [2, 7]},
                                            {"at_s": 2, "kind": "partition", "groups": [[0, 1, 2, 3]]}])"));
     QVERIFY(test::setKey(s, "workers.count", "4"));  // The workers 0, 2, 4 and 7 remain.
-    QCOMPARE(s.faults.at(0).workers, (std::vector{1, 3}));
-    QCOMPARE(s.faults.at(1).groups.at(0), (std::vector{0, 1}));
+    QCOMPARE(s.interventions.at(0).workers, (std::vector{1, 3}));
+    QCOMPARE(s.interventions.at(1).groups.at(0), (std::vector{0, 1}));
 }
 
 void TestScenarioFields::aNewWorkloadGetsItsOwnStop()

@@ -99,7 +99,7 @@ private Q_SLOTS:
                                         R"("kind": "partition", "groups": [[0, 2], [1]])"}) {
             const ScenarioDocument three = bundled("lab-factories", {R"(faults=[{"at_s": 1, )" + fault + "}]"});
             const auto nameOfTarget = [](const Scenario& scenario) {
-                const Fault& only = scenario.faults.at(0);
+                const Intervention& only = scenario.interventions.at(0);
                 return scenario.workerName(only.groups.empty() ? only.workers.at(0) : only.groups.at(1).at(0));
             };
             const ScenarioDocument two = resized(three, 2);

@@ -69,7 +69,8 @@ private Q_SLOTS:
         Gaussians node({sites[1]});
         CovarianceSum pooled = otherNode.sum(kFold);
         QCOMPARE(pooled.triangles.size() * sizeof(float), CovarianceSum::bytes(kFeatures));
-        QVERIFY(pooled.add(node.sum(kFold)) && node.setPooled(kFold, pooled));
+        QVERIFY(pooled.add(node.sum(kFold)));
+        QVERIFY(node.setPooled(kFold, pooled));
         const PatchFeatures& image = sites[1][kFold].features;
         QCOMPARE(node.withHeat(0, StudyArm::gossip, kFold, image).heat,
                  onePc.withHeat(1, StudyArm::gossip, kFold, image).heat);
@@ -79,7 +80,8 @@ private Q_SLOTS:
     {
         Gaussians node({imagesOf(0)});
         CovarianceSum sum = node.sum(kFold);
-        QVERIFY(!sum.add({1, {1.0F}}) && !node.setPooled(kFold, {1, {1.0F}}));
+        QVERIFY(!sum.add({1, {1.0F}}));
+        QVERIFY(!node.setPooled(kFold, {1, {1.0F}}));
         for (const float value : {1e9F, NAN, HUGE_VALF}) {
             sum.triangles[1] = value;
             QVERIFY(!node.setPooled(kFold, sum));

@@ -53,10 +53,12 @@ void TestPricesFile::whatIsWrittenIsReadBack()
     for (const ProductionAssumptions& prices :
          {ProductionAssumptions(), ProductionAssumptions{0.7, 5000.0, 0.25, 1e9, 0.0, 0.07, "円"}}) {
         const auto read = readText(pricesJson(prices));
-        QVERIFY(read && *read == prices);
+        QVERIFY(read);
+        QVERIFY(*read == prices);
     }
     const auto empty = readText("{}");
-    QVERIFY(empty && *empty == ProductionAssumptions());
+    QVERIFY(empty);
+    QVERIFY(*empty == ProductionAssumptions());
 }
 
 void TestPricesFile::mistakesAreNamed()

@@ -199,7 +199,15 @@ private Q_SLOTS:
             outputs.labels.push_back(i < 99 ? 0 : 1);
             outputs.parts.push_back(i);
             outputs.folds.push_back(0);
-            outputs.gossip.push_back(i < 99 ? i : i < 101 ? 50.5 : i < 105 ? 94.5 : 200.0);
+            double score = 200.0;
+            if (i < 99) {
+                score = i;
+            } else if (i < 101) {
+                score = 50.5;
+            } else if (i < 105) {
+                score = 94.5;
+            }
+            outputs.gossip.push_back(score);
         }
         outputs.centralized = outputs.gossip;
         outputs.local.assign(2, outputs.gossip);
@@ -234,7 +242,8 @@ private Q_SLOTS:
             const std::vector<std::uint8_t> marked =
                 withHeatMap(std::vector(shape.size(), std::uint8_t(level)), shape, heat);
             const std::span red = std::span(marked).first(112 * 112);
-            QVERIFY(std::ranges::count(red, 0) > 10 && std::ranges::count(red, 255) > 10);
+            QVERIFY(std::ranges::count(red, 0) > 10);
+            QVERIFY(std::ranges::count(red, 255) > 10);
             const int center = 56 + 56 / rows;
             QCOMPARE(int(red[std::size_t(center * 112 + center)]), level);
         }
@@ -292,7 +301,8 @@ private Q_SLOTS:
         options.folder = folder.filePath("stopped").toStdString();
         options.onProgress = [&isStopped](double share) { isStopped = share > 0.3; };
         options.shouldContinue = [&isStopped] { return !isStopped; };
-        QVERIFY(!runStudy(options) && !readStudy(options.folder)->isComplete());
+        QVERIFY(!runStudy(options));
+        QVERIFY(!readStudy(options.folder)->isComplete());
         const StudyOptions resuming{.folder = options.folder, .load = options.load};
         images.train.labels[0] ^= 1U;
         QCOMPARE(runStudy(resuming).error().str(), study::changedDataError().str());

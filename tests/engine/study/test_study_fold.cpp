@@ -260,7 +260,8 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
     QCOMPARE(firstFoldScenario(reopened)->network.latencyMs, 400.0);
     const Scenario replay = *firstFoldScenario(reopened);
     const Summary replayed = valueOf(Run::start(replay, valueOf(datasets::loadForTraining(replay)), {}))->wait();
-    QVERIFY2(replayed.totalSeconds() > 0.5 * slow && replayed.totalSeconds() <= 1.05 * slow,
+    QVERIFY2(replayed.totalSeconds() > 0.5 * slow, qPrintable(QString("%1 %2").arg(replayed.totalSeconds()).arg(slow)));
+    QVERIFY2(replayed.totalSeconds() <= 1.05 * slow,
              qPrintable(QString("%1 %2").arg(replayed.totalSeconds()).arg(slow)));
     QCOMPARE(studyPage(reopened).facts.back().meaning.str(), std::string("for one training on your network"));
     user_files::write(m_folder.filePath("backbone"), {{"network.json", "[1"}});

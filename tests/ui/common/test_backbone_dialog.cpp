@@ -79,7 +79,8 @@ void TestBackboneDialog::nothingIsSentUntilTheUserClicks()
     for (const char* part : {"DINOv2-small", "88.2", "/facebook/dinov2-small/", "Apache-2.0"}) {
         QVERIFY2(shown.contains(part), qPrintable(shown));
     }
-    QVERIFY(button("Download")->isDefault() && button("Download")->isEnabled());
+    QVERIFY(button("Download")->isDefault());
+    QVERIFY(button("Download")->isEnabled());
     QCOMPARE(m_server->requests(), "");
 }
 
@@ -87,7 +88,8 @@ void TestBackboneDialog::aFailureIsShownInPlaceAndCanBeRetried()
 {
     download("missing");
     QTRY_VERIFY_WITH_TIMEOUT(status().contains("HTTP status 404"), kProgramTimeoutMs);
-    QVERIFY(status().contains("another PC") && m_dialog->isVisible());
+    QVERIFY(status().contains("another PC"));
+    QVERIFY(m_dialog->isVisible());
     processPendingEvents();
     const auto* label = m_dialog->findChild<QLabel*>("backboneStatus");
     QVERIFY(label->height() >= label->heightForWidth(label->width()));
@@ -101,7 +103,8 @@ void TestBackboneDialog::aDownloadShowsProgressAndCanBeCanceled()
 {
     download("stalled");
     QTRY_COMPARE_WITH_TIMEOUT(m_dialog->findChild<QProgressBar*>()->value(), 50, kProgramTimeoutMs);
-    QVERIFY(!button("Download")->isEnabled() && !button("Use a file…")->isEnabled());
+    QVERIFY(!button("Download")->isEnabled());
+    QVERIFY(!button("Use a file…")->isEnabled());
     button("Cancel")->click();
     QVERIFY(!m_dialog->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(button("Download")->isEnabled(), 30000);  // Sooner than the stall is noticed.

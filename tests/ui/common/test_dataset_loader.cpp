@@ -52,8 +52,9 @@ private Q_SLOTS:
     {
         RunOptions options{.folder = m_dir.filePath("run").toStdString()};
         (*Run::start(scenario(), load(), options))->wait();
-        QVERIFY(images().rename("val/ok", "val/x") && images().rename("val/ng", "val/ok") &&
-                images().rename("val/x", "val/ng"));
+        QVERIFY(images().rename("val/ok", "val/x"));
+        QVERIFY(images().rename("val/ng", "val/ok"));
+        QVERIFY(images().rename("val/x", "val/ng"));
 
         Scenario longer = scenario();
         longer.stop.steps *= 2;

@@ -132,7 +132,8 @@ void TestPlotView::aLogarithmicAxisStaysFinite()
     for (const double value : {5e-324, 1.7e308}) {
         Axes axes;
         axes.fit({{}, {}, {.scale = report::Axis::Scale::logarithmic}, {{.name = {}, .points = {{1.0, value}}}}});
-        QVERIFY(std::isnormal(axes.y.low) && std::isnormal(axes.y.high));
+        QVERIFY(std::isnormal(axes.y.low));
+        QVERIFY(std::isnormal(axes.y.high));
     }
 }
 
@@ -156,7 +157,9 @@ void TestPlotView::markersAreDrawnInsideTheAxes()
     view.setFigure(chart);
     QVERIFY(pixelsOf(view, reportColor("allReduce", theme().dark)) > 20);
     const FigureLayout& layout = view.figureLayout();
-    QVERIFY(layout.x.low < 1.0 && layout.x.high > 500.0 && layout.y.high >= 70.0);
+    QVERIFY(layout.x.low < 1.0);
+    QVERIFY(layout.x.high > 500.0);
+    QVERIFY(layout.y.high >= 70.0);
 }
 
 void TestPlotView::markersAreLabeledWhereThereIsRoom()
@@ -168,7 +171,8 @@ void TestPlotView::markersAreLabeledWhereThereIsRoom()
 
     view.setFigure(markedChartOf(40));
     std::vector<QRectF> texts = view.figureLayout().markerLabels;
-    QVERIFY(texts.size() > 3 && texts.size() < 40);
+    QVERIFY(texts.size() > 3);
+    QVERIFY(texts.size() < 40);
     texts.push_back(view.figureLayout().labels.at(0).rect);
     for (std::size_t i = 0; i < texts.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j) {

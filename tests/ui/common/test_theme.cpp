@@ -91,12 +91,17 @@ double difference(const Vector& one, const Vector& two)
     const double h1 = hue(a1, one[2]), h2 = hue(a2, two[2]);
     const bool gray = c1 * c2 == 0.0;
     double dh = gray ? 0.0 : h2 - h1;
-    dh += dh > 180.0 ? -360.0 : dh < -180.0 ? 360.0 : 0.0;
+    if (dh > 180.0) {
+        dh -= 360.0;
+    } else if (dh < -180.0) {
+        dh += 360.0;
+    }
     const double dH = 2.0 * std::sqrt(c1 * c2) * std::sin(0.5 * dh * kDegree);
     const double l = 0.5 * (one[0] + two[0]), c = 0.5 * (c1 + c2);
     double h = h1 + h2;
     if (!gray) {
-        h = std::abs(h1 - h2) <= 180.0 ? 0.5 * h : 0.5 * (h < 360.0 ? h + 360.0 : h - 360.0);
+        const double wrapped = h < 360.0 ? h + 360.0 : h - 360.0;
+        h = std::abs(h1 - h2) <= 180.0 ? 0.5 * h : 0.5 * wrapped;
     }
     const double t = 1.0 - 0.17 * std::cos((h - 30.0) * kDegree) + 0.24 * std::cos(2.0 * h * kDegree) +
                      0.32 * std::cos((3.0 * h + 6.0) * kDegree) - 0.20 * std::cos((4.0 * h - 63.0) * kDegree);

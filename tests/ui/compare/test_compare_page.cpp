@@ -188,7 +188,7 @@ void TestComparePage::aRaceGivesTheVerdictAndTableOfTheEngine()
 void TestComparePage::aResultSaysThatTheLabHasOtherFaults()
 {
     const auto crashing = [](int worker) {
-        Fault crash;
+        Intervention crash;
         crash.atS = 1.0 / 3.0;  // The result is read from a folder, which must not round this time.
         crash.workers = {worker};
         return *ScenarioDocument(tinyScenario()).withFaults({crash});

@@ -50,8 +50,9 @@ QByteArray measurements(char separator)
 {
     QByteArray text = "width,height,oven,result\n";
     for (int row = 0; row < 60; ++row) {
-        text += QByteArray::number(row * 37 % 23) + ".5," + QByteArray::number(row * 11 % 17) + ".25," +
-                (row % 2 == 0 ? "east," : "west,") + (row % 3 == 0 ? "NG\n" : "OK\n");
+        const char* const oven = row % 2 == 0 ? "east," : "west,";
+        text += QByteArray::number(row * 37 % 23) + ".5," + QByteArray::number(row * 11 % 17) + ".25," + oven +
+                (row % 3 == 0 ? "NG\n" : "OK\n");
     }
     return text.replace(',', separator);
 }
@@ -112,7 +113,8 @@ private Q_SLOTS:
     void aQuestionThatIsNotSafeBlocksTheStart()
     {
         drop(images("alpha", 12, 1) + images("beta", 12, 2));  // Neither name says which class is good.
-        QVERIFY(!report().questions.empty() && !report().questions.front().isSafe);
+        QVERIFY(!report().questions.empty());
+        QVERIFY(!report().questions.front().isSafe);
         QVERIFY(user::visibleText(window()).contains(engineText(report().questions.front().text)));
         QVERIFY(!user::control<QPushButton>(window(), "Start the study").isEnabled());
         answerQuestions();
@@ -234,7 +236,8 @@ private Q_SLOTS:
     {
         QByteArray list = "file,site,class\n";
         for (int i = 0; i < 40; ++i) {
-            list += QByteArray::number(i) + (i < 20 ? ".pgm,A," : ".pgm,B,") + (i % 2 == 0 ? "OK\n" : "NG\n");
+            const char* const suffixAndSite = i < 20 ? ".pgm,A," : ".pgm,B,";
+            list += QByteArray::number(i) + suffixAndSite + (i % 2 == 0 ? "OK\n" : "NG\n");
         }
         drop(images("all", 40, 1) + user_files::Files{{"all/list.csv", list}});
         QCOMPARE(report().sites.size(), std::size_t(2));
@@ -297,7 +300,8 @@ private Q_SLOTS:
         connect(&import, &ImportSession::progressed, [&percents](int percent) { percents.push_back(percent); });
         QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         QCOMPARE(results.size(), 1);
-        QVERIFY(percents.size() > 1 && std::ranges::is_sorted(percents));
+        QVERIFY(percents.size() > 1);
+        QVERIFY(std::ranges::is_sorted(percents));
     }
 
     void aCropIsDraggedMovedByKeysAndRemoved()
@@ -324,8 +328,10 @@ private Q_SLOTS:
         user::click(*view.window(), "Apply");
         QTRY_VERIFY_WITH_TIMEOUT(import.isReady() && page.findChild<QDialog*>() == nullptr, user::kPatienceMs);
         const ImageArea crop = import.scenario().dataset.import->crop;
-        QVERIFY(crop.left == 0.01 && crop.top == 0.0 && std::abs(crop.right - 0.11) < 0.01 &&
-                std::abs(crop.bottom - 0.49) < 0.01);
+        QVERIFY(crop.left == 0.01);
+        QVERIFY(crop.top == 0.0);
+        QVERIFY(std::abs(crop.right - 0.11) < 0.01);
+        QVERIFY(std::abs(crop.bottom - 0.49) < 0.01);
         QCOMPARE(import.found()->data->shape.width, import.found()->report.sizes.front().width);  // At full size.
         QVERIFY(!import.scenario().model.backbone.empty());
 
@@ -333,7 +339,8 @@ private Q_SLOTS:
         user::click(*page.findChild<QDialog*>(), "Whole image");
         user::click(*page.findChild<QDialog*>(), "Apply");
         QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
-        QVERIFY(import.scenario().dataset.import->crop.isWhole() && import.found()->data->shape == uncropped);
+        QVERIFY(import.scenario().dataset.import->crop.isWhole());
+        QVERIFY(import.found()->data->shape == uncropped);
     }
 
     void cancelingTheFirstReadingClosesTheData()

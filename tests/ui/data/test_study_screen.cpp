@@ -78,7 +78,8 @@ QByteArray easyTable(int rows, bool hasUnsortedRows)
         const bool isDefect = row / 3 % 2 == 1;
         const int width = row * 37 % 101;
         const int height = 100 - width + row * 11 % 17 + (isDefect ? 40 : 0);
-        const char* result = hasUnsortedRows && row % 20 == 19 ? "unsorted" : isDefect ? "NG" : "OK";
+        const char* sortedResult = isDefect ? "NG" : "OK";
+        const char* result = hasUnsortedRows && row % 20 == 19 ? "unsorted" : sortedResult;
         text += QByteArray(1, char('A' + row % 3)) + ',' + QByteArray::number(width) + ".5," +
                 QByteArray::number(height) + ".25," + result + '\n';
     }
@@ -160,7 +161,8 @@ void TestStudyScreen::initTestCase()
                 for (int y = 0; y < kSide; ++y) {
                     for (int x = 0; x < kSide; ++x) {
                         const bool isScratch = !isGood && y == 1 + 2 * site;
-                        image.scanLine(y)[x] = uchar(random() % 100 + (isScratch ? (x % 2 == 0 ? 150 : 0) : 75));
+                        const unsigned stripe = x % 2 == 0 ? 150U : 0U;
+                        image.scanLine(y)[x] = uchar(random() % 100 + (isScratch ? stripe : 75U));
                     }
                 }
                 QVERIFY(image.save(QStringLiteral("%1/%2.png").arg(folder).arg(i)));
@@ -329,7 +331,8 @@ void TestStudyScreen::aDroppedFolderBecomesAResult()
         QVERIFY2(m_text.contains(engineText(sentence)), sentence.text.c_str());
     }
     for (const StudyPage::Chart& chart : page.charts) {
-        QVERIFY(m_text.contains(engineText(chart.title)) && m_text.contains(engineText(chart.caption)));
+        QVERIFY(m_text.contains(engineText(chart.title)));
+        QVERIFY(m_text.contains(engineText(chart.caption)));
     }
     QVERIFY(shows("parts · 3 sites"));
     QVERIFY(!shows(engineText(page.evidence.front().text)));
@@ -444,7 +447,8 @@ void TestStudyScreen::pricesBelongToTheStudyThatIsShown()
     QVERIFY(withCosts != m_text);
     QCOMPARE(readStudy(priced.toStdString())->prices.missPrice, 5000.0);
     useTheModel();
-    QVERIFY(shows("Cost per year, all sites") && shows("At your prices"));
+    QVERIFY(shows("Cost per year, all sites"));
+    QVERIFY(shows("At your prices"));
 
     openStudy(m_study);
     QCOMPARE(resultText(), m_text);
@@ -476,7 +480,8 @@ void TestStudyScreen::nothingBelongsToOtherData()
     QVERIFY(canReset());
     openStudy(copyOfStudy("another"));
     useTheModel();
-    QVERIFY(!canReset() && session().review()->count({ReviewFilter::List::newSamples}) == 0);
+    QVERIFY(!canReset());
+    QVERIFY(session().review()->count({ReviewFilter::List::newSamples}) == 0);
 
     dropFiles(window(), {images() + "/A"});
     for (const char* step : {"2 Result", "3 Review", "4 Export"}) {
@@ -648,8 +653,8 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
     click("Repeat the study");
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     const QString counts = "Labels changed: 1. Left out: 1. New images confirmed: 30.";
-    QVERIFY2(resultText().contains(counts) && resultText().contains("counted in both studies"),
-             qPrintable(resultText()));
+    QVERIFY2(resultText().contains(counts), qPrintable(resultText()));
+    QVERIFY2(resultText().contains("counted in both studies"), qPrintable(resultText()));
 
     dropImages();  // Changing a setting in step 1 does not lose them.
     click("Start the study");

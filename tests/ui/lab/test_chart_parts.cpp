@@ -46,7 +46,12 @@ private Q_SLOTS:
         std::normal_distribution<double> noise;
         SeriesBuffer buffer;
         for (int i = 0; i < 20000; ++i) {
-            const double spike = i == 777 ? 50.0 : (i == 15001 ? -50.0 : 0.0);
+            double spike = 0.0;
+            if (i == 777) {
+                spike = 50.0;
+            } else if (i == 15001) {
+                spike = -50.0;
+            }
             buffer.append(i * 0.1, noise(random) + spike);
         }
         const auto lines = buffer.window(0.0, 2000.0, 1000);
@@ -109,9 +114,12 @@ private Q_SLOTS:
         for (double high = 0.003; high < 1e8; high *= 1.7) {
             for (const double low : {high / 3.0, -high / 3.0}) {
                 const auto [from, to] = roundedRange(low, high);
-                QVERIFY(from <= std::min(low, 0.0) && to >= high * 0.999999 && to - from < 4.0 * high);
+                QVERIFY(from <= std::min(low, 0.0));
+                QVERIFY(to >= high * 0.999999);
+                QVERIFY(to - from < 4.0 * high);
                 const std::vector<double> ticks = linearTicks(from, to, 6);
-                QVERIFY(ticks.size() >= 2 && ticks.size() <= 6);
+                QVERIFY(ticks.size() >= 2);
+                QVERIFY(ticks.size() <= 6);
             }
             QVERIFY(logTicks(high / 3000.0, high, 5).size() <= 5);
         }
@@ -151,7 +159,8 @@ private Q_SLOTS:
         QCOMPARE(animator.dots().size(), std::size_t{2});  // Two dots on one link would cover each other.
         animator.add({{.id = 3, .from = 1, .to = 2, .status = MessageStatus::lost}}, 0.1);
         animator.advance(0.6 * MessageAnimator::kMinFlightS);
-        QVERIFY(!animator.dots()[0].isLost() && animator.dots()[1].isLost());
+        QVERIFY(!animator.dots()[0].isLost());
+        QVERIFY(animator.dots()[1].isLost());
         animator.advance(MessageAnimator::kMinFlightS);
         QVERIFY(animator.dots().empty());
     }

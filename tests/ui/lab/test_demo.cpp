@@ -76,7 +76,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shows("Not all came back"), kSceneMs);
         user::click(page, "Run again");
         QTRY_VERIFY_WITH_TIMEOUT(shows("All are back. The weakest"), kSceneMs);
-        QVERIFY(!demo.shownLab().control().isActive() && !lab.control().isActive());  // The scenes hold still.
+        QVERIFY(!demo.shownLab().control().isActive());
+        QVERIFY(!lab.control().isActive());  // The scenes hold still.
 
         const auto showsRaces = [&shows](const MeasuredRaces& measured) {
             return shows(engineText(report::raceHeadline(measured))) &&
@@ -85,7 +86,9 @@ private Q_SLOTS:
         user::click(page, "Next (Space)");
         QVERIFY(shows("One ordinary PC per factory"));
         user::click(page, "Next (Space)");
-        QVERIFY(shows("does not stop the others") && shows("You do not trust") && !shows("slowed for viewing"));
+        QVERIFY(shows("does not stop the others"));
+        QVERIFY(shows("You do not trust"));
+        QVERIFY(!shows("slowed for viewing"));
         QVERIFY(!user::control<QAbstractButton>(page, "Next (Space)").isEnabled());
         user::click(page, "Race it against other methods");
         demo.shownLab().control().setPace(5.0);
@@ -105,12 +108,14 @@ private Q_SLOTS:
         QVERIFY(showsRaces(races.withoutLoss));  // One race does not change the headline.
 
         user::click(page, "5 The result");
-        QVERIFY(shows("Together, the factories find") && shows("slowed for viewing"));
+        QVERIFY(shows("Together, the factories find"));
+        QVERIFY(shows("slowed for viewing"));
         QVERIFY(shows(byteCountText(lab.history().selected()->summary->final.metrics.bytesSent)));
         QVERIFY(!shows("You do not trust"));
         QSignalSpy saved(&demo, &DemoSession::handoutFinished);
         demo.saveHandout(folder.filePath("missing/handout.pdf"));
-        QVERIFY(saved.wait(kPatienceMs) && shows("Cannot write"));
+        QVERIFY(saved.wait(kPatienceMs));
+        QVERIFY(shows("Cannot write"));
         for (const char* language : {"en", "ja"}) {
             const QByteArray pdf =
                 renderPdf(report::demoHandout(*demo.ending(), races), ReportLanguage(language), "{}");

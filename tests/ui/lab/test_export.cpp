@@ -110,11 +110,12 @@ private Q_SLOTS:
         scenario.clock = Clock::simulated;
         scenario.workers.stepMs = 10.0;
         scenario.recordingEveryS = 0.1;
-        Fault& crash = scenario.faults.emplace_back();
+        Intervention& crash = scenario.interventions.emplace_back();
         crash.atS = 0.25;
         crash.workers = {1};
         const LabRunPtr run = lab.finishedRun(scenario);
-        QVERIFY(run->summary->beforeLoss && !run->summary->hasWarning(RunWarning::forgetting));
+        QVERIFY(run->summary->beforeLoss);
+        QVERIFY(!run->summary->hasWarning(RunWarning::forgetting));
         QVERIFY(test::asStoredModel(exportTo(Kind::model, run, lab.path("final.onnx")).path.toStdString()) ==
                 contentOf(run->folder + "/model.onnx"));
     }
@@ -195,8 +196,9 @@ private Q_SLOTS:
             QSKIP("Python is not installed.");
         }
         const QByteArray curves = unzip.readAllStandardOutput();
-        QVERIFY(curves.contains(">GoSGD<") && curves.contains(">All-reduce SGD<") &&
-                curves.contains(">test_accuracy<"));
+        QVERIFY(curves.contains(">GoSGD<"));
+        QVERIFY(curves.contains(">All-reduce SGD<"));
+        QVERIFY(curves.contains(">test_accuracy<"));
     }
 
     void exportsAreQueuedAndOutliveTheirPage()
@@ -210,7 +212,8 @@ private Q_SLOTS:
             request(exporter, Kind::report, run, lab.path("second.pdf"));
         }
         BackgroundJob::waitForPendingWork();
-        QVERIFY(QFile::exists(lab.path("first.pdf")) && QFile::exists(lab.path("second.pdf")));
+        QVERIFY(QFile::exists(lab.path("first.pdf")));
+        QVERIFY(QFile::exists(lab.path("second.pdf")));
     }
 
     void aRunInProgressCanBeExported()

@@ -122,7 +122,8 @@ private Q_SLOTS:
 
         m_rig->load({"training.running_average=true"});
         m_rig->runToTheEnd();
-        QVERIFY(curveOf(accuracy(), "latest models").empty() && curveOf(accuracy(), "averaged model").empty());
+        QVERIFY(curveOf(accuracy(), "latest models").empty());
+        QVERIFY(curveOf(accuracy(), "averaged model").empty());
         m_rig->restart();
         user::click(*m_rig->page, "Latest models");
         const std::vector<report::Point> latest = curveOf(accuracy(), "latest models");

@@ -181,7 +181,8 @@ private Q_SLOTS:
             return isMeasured ? lab.settings().scenario().workers.stepMs : 0.0;
         };
         const double measuredMs = stepMsAfterApply();
-        QVERIFY(measuredMs > 0.0 && measuredMs < 5000.0);
+        QVERIFY(measuredMs > 0.0);
+        QVERIFY(measuredMs < 5000.0);
         QCOMPARE(stepMsAfterApply("700"), 700.0);
         QCOMPARE(stepMsAfterApply(), 700.0);
 

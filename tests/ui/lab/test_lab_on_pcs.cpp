@@ -94,7 +94,8 @@ private Q_SLOTS:
         QCOMPARE(began.size(), 1);
         QCOMPARE(m_member->lab.shownScenario().workers.names, std::vector<std::string>({"Osaka", "Nagoya"}));
         QTRY_VERIFY_WITH_TIMEOUT(m_leader->shows("On 2 real PCs") && m_member->shows("This PC is Nagoya"), kPatienceMs);
-        QVERIFY(!m_leader->shows("Latency") && !user::findIn<QPushButton>(m_member->page, "Pause"));
+        QVERIFY(!m_leader->shows("Latency"));
+        QVERIFY(!user::findIn<QPushButton>(m_member->page, "Pause"));
 
         user::click(m_leader->page, "Crash");
         QTRY_VERIFY_WITH_TIMEOUT(m_member->shows("Down: Nagoya"), kPatienceMs);
@@ -112,13 +113,15 @@ private Q_SLOTS:
         user::click(m_leader->page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(began.size() == 2 && m_member->lab.runInProgress() && m_member->now().measured,
                                  kPatienceMs);
-        QVERIFY(m_member->now().measured->workers.front().value && m_member->now().measured->workers.back().value);
+        QVERIFY(m_member->now().measured->workers.front().value);
+        QVERIFY(m_member->now().measured->workers.back().value);
         QCOMPARE(m_member->lab.history().runs().size(), 1U);
 
         user::click(m_leader->page, "Use this PC alone");
         QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_leader->shows("Latency"), kPatienceMs);
         user::click(m_member->page, "Use this PC alone");
-        QVERIFY(m_member->shows("Latency") && !m_member->shows("real PCs"));
+        QVERIFY(m_member->shows("Latency"));
+        QVERIFY(!m_member->shows("real PCs"));
     }
 
     void theLeaderNeverFallsBackToOnePc()
@@ -134,7 +137,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_leader->shows("No other PC is connected"), kPatienceMs);
         user::click(m_leader->page, "Start");
         QCOMPARE(failed.size(), 2);
-        QVERIFY(!m_leader->lab.control().isActive() && m_leader->lab.history().runs().empty());
+        QVERIFY(!m_leader->lab.control().isActive());
+        QVERIFY(m_leader->lab.history().runs().empty());
     }
 
     void aSurvivorDrawsItsOwnRun()
@@ -148,7 +152,8 @@ private Q_SLOTS:
                                  kPatienceMs);
         const std::uint64_t steps = m_member->now().status.workers[1].steps;
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored->workers[1].steps > steps, kPatienceMs);
-        QVERIFY(!m_member->shows("mean of the workers") && !m_member->shows("To save time"));
+        QVERIFY(!m_member->shows("mean of the workers"));
+        QVERIFY(!m_member->shows("To save time"));
     }
 
     void aStalledSurvivorLooksStalled()
@@ -168,8 +173,8 @@ private Q_SLOTS:
         lab.settings().setRivalProtocol("allreduce");
         lab.startOnPcs();
         QVERIFY(lab.settings().setField("protocol.probability", "0.9").isEmpty());
-        Fault straggler;
-        straggler.kind = FaultKind::slow;
+        Intervention straggler;
+        straggler.kind = InterventionKind::slow;
         straggler.workers = {0};
         straggler.factor = 2.0;
         lab.control().post(straggler);
@@ -181,15 +186,15 @@ private Q_SLOTS:
         QCOMPARE(race[1]->scenario.training.learningRate, simulated.training.learningRate);
         for (const LabRunPtr& run : race) {
             QCOMPARE(run->scenario.clock, Clock::distributed);
-            QVERIFY(run->latest().status.faults->isSlowed(0));
+            QVERIFY(run->latest().status.interventions->isSlowed(0));
         }
         QVERIFY(m_leader->shows(RunTexts::raceResult(*race[0], *race[1])));
         QVERIFY(!m_leader->shows("different faults"));
 
         const auto& rivals = user::control<QComboBox>(m_leader->page, "Race against");
         const auto* items = static_cast<QStandardItemModel*>(rivals.model());
-        QVERIFY(items->item(rivals.findData("easgd"))->isEnabled() &&
-                !items->item(rivals.findData("rule"))->isEnabled());
+        QVERIFY(items->item(rivals.findData("easgd"))->isEnabled());
+        QVERIFY(!items->item(rivals.findData("rule"))->isEnabled());
     }
 
     void myNetworkStartsFromTheMeasuredRoundTrip()

@@ -102,7 +102,8 @@ private Q_SLOTS:
     {
         m_lab->restoreSettings();
         QCOMPARE(user::control<QComboBox>(*m_page, "Example").currentText(), "Three factories");
-        QVERIFY(!m_lab->shownDataset() && map().shape() == MapLayout::Shape::imageCard);  // The data are still loading.
+        QVERIFY(!m_lab->shownDataset());
+        QVERIFY(map().shape() == MapLayout::Shape::imageCard);  // The data are still loading.
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().shownRuns().back()->scenario.protocol.id, "isolated");
         for (const LabRunPtr& run : m_lab->history().shownRuns()) {
@@ -125,7 +126,7 @@ private Q_SLOTS:
         startAndWaitForAScore();
         injectFault(m_lab->control(), LabFault::crash, {1});
         for (const LabRunPtr& run : m_lab->history().shownRuns()) {
-            QTRY_VERIFY_WITH_TIMEOUT(run->latest().status.faults->isDown(1), kPatienceMs);
+            QTRY_VERIFY_WITH_TIMEOUT(run->latest().status.interventions->isDown(1), kPatienceMs);
         }
         QTRY_VERIFY_WITH_TIMEOUT(shows("could not keep the pace"), kPatienceMs);
     }
@@ -133,8 +134,8 @@ private Q_SLOTS:
     void overlappingFaultsOfOneFactoryAreMarkedOnce()
     {
         const auto crash = [](double fromS, double untilS) {
-            Fault fault;
-            fault.kind = FaultKind::crash;
+            Intervention fault;
+            fault.kind = InterventionKind::crash;
             fault.workers = {2};
             fault.atS = fromS;
             fault.forS = untilS - fromS;
@@ -147,7 +148,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().endedRuns().size() == 2, kPatienceMs);
         const std::vector<RunMark> marks = RunTexts::marks(*m_lab->history().selected());
         QCOMPARE(marks.size(), std::size_t(2));
-        QVERIFY(marks.front().fromS == 0.25 && marks.front().untilS == 1.0);
+        QVERIFY(marks.front().fromS == 0.25);
+        QVERIFY(marks.front().untilS == 1.0);
         QCOMPARE(marks.front().label, "Factory C down");
     }
 
@@ -168,11 +170,13 @@ private Q_SLOTS:
         const QSignalSpy asked(m_page.get(), &LabPage::repeatsRequested);
         QCOMPARE(m_lab->settings().setField("protocol.probability", "0.9"), QString());
         user::click(*m_page, "Was it luck?");
-        QVERIFY(asked.size() == 1 && m_lab->shownSetup().run == run);
+        QVERIFY(asked.size() == 1);
+        QVERIFY(m_lab->shownSetup().run == run);
 
         const auto& accuracy = user::control<TimeChart>(*m_page, "Accuracy");
         user::pointAt(*accuracy.viewport(), QPoint(accuracy.width() / 2, 30));
-        QVERIFY(QToolTip::text().contains("#1") && QToolTip::text().contains('%'));
+        QVERIFY(QToolTip::text().contains("#1"));
+        QVERIFY(QToolTip::text().contains('%'));
         m_page->findChild<LabCharts*>()->actions().constFirst()->trigger();
         QVERIFY(QGuiApplication::clipboard()->image().width() > 2 * accuracy.width());
 
@@ -267,8 +271,9 @@ private Q_SLOTS:
         for (const char* fault : {"Slow down", "Disconnect", "Crash"}) {
             user::click(*m_page, fault);
         }
-        QTRY_VERIFY_WITH_TIMEOUT(status().faults->isDown(2) && status().probability == 1.0, kPatienceMs);
-        QVERIFY(status().faults->isSlowed(0) && status().faults->isPartitionedBetween(0, 1));
+        QTRY_VERIFY_WITH_TIMEOUT(status().interventions->isDown(2) && status().probability == 1.0, kPatienceMs);
+        QVERIFY(status().interventions->isSlowed(0));
+        QVERIFY(status().interventions->isPartitionedBetween(0, 1));
         QTRY_VERIFY_WITH_TIMEOUT(shows("Down: C."), kPatienceMs);
         user::click(*m_page, "Restore all");
         QTRY_VERIFY_WITH_TIMEOUT(status().islands == std::vector<std::vector<int>>({{0, 1, 2}}), kPatienceMs);
@@ -281,7 +286,8 @@ private Q_SLOTS:
         startAndWaitForAScore();
         QTest::mouseClick(&map(), Qt::LeftButton, {}, map().replicaRect(0).center().toPoint());
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QVERIFY(menu != nullptr && user::visibleText(*menu).contains("Steps: "));
+        QVERIFY(menu != nullptr);
+        QVERIFY(user::visibleText(*menu).contains("Steps: "));
         QCOMPARE(menu->actions().back()->text(), "Disconnect");
         menu->actions().back()->trigger();
         menu->close();
@@ -550,9 +556,10 @@ private Q_SLOTS:
         const std::uint64_t stalledAt = status().steps;
         QTRY_VERIFY_WITH_TIMEOUT(status().steps > stalledAt + 60, kPatienceMs);
         stop();
-        QCOMPARE(race[0]->faults().back().fault, race[1]->faults().back().fault);
-        QCOMPARE(race[0]->faults().back().endedS, race[1]->faults().back().endedS);
-        QVERIFY(race[0]->shareWaited == 0.0 && race[1]->shareWaited > 0.1);
+        QCOMPARE(race[0]->interventions().back().intervention, race[1]->interventions().back().intervention);
+        QCOMPARE(race[0]->interventions().back().endedS, race[1]->interventions().back().endedS);
+        QVERIFY(race[0]->shareWaited == 0.0);
+        QVERIFY(race[1]->shareWaited > 0.1);
 
         user::click(*m_page, "Replay");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected()->isReplay, kPatienceMs);
@@ -569,8 +576,10 @@ private Q_SLOTS:
         QCOMPARE(labExamples().size(), std::size_t{7});
         for (const ScenarioDocument& example : labExamples()) {
             user::choose(*m_page, "Example", scenarioTitle(example.scenario()));
-            QVERIFY(shows(scenarioDescription(example.scenario())) && shows("?"));
-            QVERIFY(example.scenario().stop.seconds >= 30.0 && example.scenario().stop.seconds <= 60.0);
+            QVERIFY(shows(scenarioDescription(example.scenario())));
+            QVERIFY(shows("?"));
+            QVERIFY(example.scenario().stop.seconds >= 30.0);
+            QVERIFY(example.scenario().stop.seconds <= 60.0);
             m_lab->settings().save();
             LabSession next(m_loader);
             next.restoreSettings();
@@ -647,7 +656,8 @@ private Q_SLOTS:
         m_lab->start();
         QTRY_VERIFY_WITH_TIMEOUT(!m_lab->history().endedRuns().empty(), kPatienceMs);
         const QString temporary = m_lab->history().selected()->folder;
-        QVERIFY(QFile::exists(temporary + "/summary.json") && !temporary.startsWith(runsFolder()));
+        QVERIFY(QFile::exists(temporary + "/summary.json"));
+        QVERIFY(!temporary.startsWith(runsFolder()));
         m_page.reset();
         m_lab.reset();
         BackgroundJob::waitForPendingWork();

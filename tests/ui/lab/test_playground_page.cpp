@@ -104,9 +104,11 @@ private Q_SLOTS:
         const std::vector<LabRunPtr> race = m_lab->history().shownRuns();
         const DecisionMap& together = *race[0]->latest().scored->workers[2].decisionMap;
         const DecisionMap& alone = *race[1]->latest().scored->workers[2].decisionMap;
-        QVERIFY(agreement(2, together) > 0.9 && agreement(2, alone) < 0.75);
+        QVERIFY(agreement(2, together) > 0.9);
+        QVERIFY(agreement(2, alone) < 0.75);
         m_lab->history().select(race[1]);
-        QVERIFY(agreement(2, alone) > 0.9 && agreement(2, together) < 0.75);
+        QVERIFY(agreement(2, alone) > 0.9);
+        QVERIFY(agreement(2, together) < 0.75);
 
         m_lab->history().select(race[0]);
         for (int step = 0; step < 40; ++step) {

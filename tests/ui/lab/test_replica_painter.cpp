@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/map/replica_painter.h"
 
@@ -27,7 +27,7 @@ private Q_SLOTS:
             record->workers.back().distanceToMean = distance;
             LabMoment moment{.status = {}, .measured = record, .scored = record};
             moment.status.workers.resize(64);
-            moment.status.faults = std::make_shared<ActiveFaults>(scenario, false);
+            moment.status.interventions = std::make_shared<ActiveInterventions>(scenario, false);
             QImage image(mapSize, QImage::Format_RGB32);
             image.fill(Qt::white);
             QPainter painter(&image);

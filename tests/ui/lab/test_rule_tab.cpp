@@ -194,7 +194,8 @@ private Q_SLOTS:
         for (const auto& [name, content] :
              {std::pair("ann.lua", copied), {"bo.json", handedIn.fileText()}, {"ann.lua", idleRule(3).toStdString()}}) {
             dropFiles(window(), {saved(name, content)});
-            QVERIFY(showsEditor() && !m_rig.lab().control().isActive());
+            QVERIFY(showsEditor());
+            QVERIFY(!m_rig.lab().control().isActive());
             startWithTheKeyboard();
             stop();
         }

@@ -123,8 +123,8 @@ private Q_SLOTS:
         const auto& table = user::control<QTableWidget>(*m_sheet, u"Scheduled faults"_s);
         QCOMPARE(table.item(0, 4)->text(), u"Dropped messages: 0.5"_s);
         table.item(0, 4)->setText(u"latency: 50, Packet loss: 0.03"_s);
-        QVERIFY(settings().faults.at(0).latencyMs == 50.0);
-        QVERIFY(settings().faults.at(0).packetLoss == 0.03);
+        QVERIFY(settings().interventions.at(0).latencyMs == 50.0);
+        QVERIFY(settings().interventions.at(0).packetLoss == 0.03);
     }
 
     void sitesAndTheirClassesCanBeEditedInTurn()
@@ -145,14 +145,14 @@ private Q_SLOTS:
         for (int index = 0; index < kinds.count(); ++index) {
             const QString name = kinds.itemText(index);
             user::choose(*m_sheet, u"Kind of fault 1"_s, name);
-            QCOMPARE(int(settings().faults.at(0).kind), kinds.itemData(index).toInt());
+            QCOMPARE(int(settings().interventions.at(0).kind), kinds.itemData(index).toInt());
         }
         user::choose(*m_sheet, u"Kind of fault 1"_s, u"Straggler"_s);
         table.item(0, 0)->setText(u"2.5"_s);
         table.item(0, 2)->setText(u"1-3"_s);
         table.item(0, 3)->setText(u"7"_s);
         table.item(0, 4)->setText(u"factor: 8"_s);
-        const Fault fault = settings().faults.at(0);
+        const Intervention fault = settings().interventions.at(0);
         QCOMPARE(fault.atS, 2.5);
         QCOMPARE(fault.workers, (std::vector{1, 2, 3}));
         QVERIFY(fault.forS == 7.0);
@@ -160,9 +160,9 @@ private Q_SLOTS:
 
         table.item(0, 2)->setText(u"9"_s);
         QVERIFY(shows(u"faults[0].workers"_s));
-        QVERIFY(settings().faults.at(0) == fault);
+        QVERIFY(settings().interventions.at(0) == fault);
         user::click(*m_sheet, u"Remove fault"_s);
-        QVERIFY(settings().faults.empty());
+        QVERIFY(settings().interventions.empty());
     }
 
     void aNoteAppearsDuringARun()

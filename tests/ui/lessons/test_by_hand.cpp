@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(&rig.page));
         QVERIFY(!rig.shows("÷"));  // No arithmetic comes before the first move.
         QTest::keyClicks(rig.page.focusWidget(), "aaad");
-        QVERIFY(rig.shows("(20 + 0) ÷ 2 = 10"));
+        QVERIFY(rig.shows("(0 + 20) ÷ 2 = 10"));
         QVERIFY(rig.shows("A gains 10 and D loses 10, so the sum stays 32."));
         rig.click("Undo");
         QTest::keyClicks(rig.page.focusWidget(), "abcdacbd");
@@ -128,7 +128,7 @@ private Q_SLOTS:
         }
         rig.type("-100000");
         rig.move("A", "B");
-        QVERIFY(rig.shows("(4 + (−100,000)) ÷ 2 = −49,998"));
+        QVERIFY(rig.shows("(−100,000 + 4) ÷ 2 = −49,998"));
     }
 
     void everyTextFitsTheSmallestWindow()

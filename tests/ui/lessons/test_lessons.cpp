@@ -237,8 +237,11 @@ void TestLessons::aStudentGoesThroughALesson()
     }
     QVERIFY(!user::findIn<QPushButton>(*rig.page, "Model answer"));
     QVERIFY(rig.runToEnd());
-    QVERIFY(rig.shows("Measured in the last run: ") && !rig.shows("prediction"));
+    QVERIFY(rig.shows("Measured in the last run: "));
+    QVERIFY(!rig.shows("prediction"));
     QVERIFY(rig.isEnabled("Model answer"));
+    rig.click("Model answer");
+    QVERIFY(rig.shows("Link opposite workers."));
     QVERIFY(!rig.isEnabled("Next"));
 }
 
@@ -246,17 +249,17 @@ void TestLessons::theGapFollowsTheGraph()
 {
     LessonRig rig;
     rig.begin("graphs");
-    QVERIFY(rig.shows("Spectral gap 1 − |λ₂| = 0.195"));  // On a ring, it is (2/3)(1 − cos 2π/n).
+    QVERIFY(rig.shows("Spectral gap γ = 0.195"));  // On a ring, it is (2/3)(1 − cos 2π/n).
     rig.session.goToStep(1);
-    QVERIFY(rig.shows("|λ₂| = 0.125"));  // On a star, it is 1/n.
+    QVERIFY(rig.shows("γ = 0.125"));  // On a star, it is 1/n.
     rig.session.goToStep(2);
-    QVERIFY(rig.shows("|λ₂| = 1"));
+    QVERIFY(rig.shows("γ = 1"));
     rig.session.goToStep(3);
     QVERIFY(!rig.shows("Spectral gap"));  // GoSGD does not apply this matrix.
 
     rig.session.goToStep(5);
     rig.clickWorkers({0, 4, 1, 5, 2, 6, 3, 7});
-    QVERIFY(rig.shows("|λ₂| = 0.5"));  // The eigenvalues are now (1 + 2 cos πk/4 + (−1)ᵏ)/4.
+    QVERIFY(rig.shows("γ = 0.5"));  // The eigenvalues are now (1 + 2 cos πk/4 + (−1)ᵏ)/4.
     QCOMPARE(rig.lab.settings().scenario().topology.edges.size(), std::size_t(24));
     QVERIFY(rig.runToEnd());
     QVERIFY(*rig.session.measured() < 0.001);  // Each of more than ten steps at least halves the distance.
@@ -271,7 +274,7 @@ void TestLessons::linksCanBeEditedByKeyboardButNotCutApart()
         QTest::keyClick(&rig.map(), key);
     }
     QVERIFY(!rig.map().links().contains({0, 1}));
-    QVERIFY(rig.shows("|λ₂| = 0.0507"));  // On a path, it is (2/3)(1 − cos π/n).
+    QVERIFY(rig.shows("γ = 0.0507"));  // On a path, it is (2/3)(1 − cos π/n).
 
     const QSignalSpy failed(rig.page.get(), &LabPage::failed);
     rig.clickWorkers({4, 5});
@@ -351,8 +354,10 @@ void TestLessons::studentsGetTheWorksheetButNoAnswerKey()
         QSKIP("pdftotext is not installed (poppler-utils): the sheets are not read back");
     }
     const QString worksheet = test::runProgram("pdftotext", {"-raw", path, "-"}).out.simplified();
-    QVERIFY(worksheet.contains("Question 6") && worksheet.contains("How much remains?"));
-    QVERIFY(!worksheet.contains("on the ring") && !worksheet.contains("opposite"));
+    QVERIFY(worksheet.contains("Question 6"));
+    QVERIFY(worksheet.contains("How much remains?"));
+    QVERIFY(!worksheet.contains("on the ring"));
+    QVERIFY(!worksheet.contains("opposite"));
 }
 
 void TestLessons::aStoppedRunGivesNoAnswer()
@@ -470,7 +475,7 @@ void TestLessons::singleStepsShowTheirArithmetic()
     rig.begin("03-push-sum");
     rig.session.goToStep(1);
     rig.click("One exchange");
-    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("and gives it half of its weight"), user::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("with half of its weight"), user::kPatienceMs);
     QVERIFY(std::abs(rig.lab.shownMix()->after - rig.lab.shownMix()->before) > 10.0);  // Seven of eight hold 0.
 
     rig.begin("01-averaging");
@@ -493,7 +498,8 @@ void TestLessons::singleStepsShowTheirArithmetic()
         QTRY_VERIFY_WITH_TIMEOUT(rig.lab.shownMix() != nullptr, user::kPatienceMs);
         QVERIFY(rig.lab.shownMix()->worker != 0);  // It holds 50, the mean of its neighbors.
     } while (rig.lab.shownMix()->worker != 1);
-    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("0.333 × 69.0 + 0.667 × 67.5 = 68.0"), user::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("neighbors, which is 67.5: 0.333 × 69.0 + 0.667 × 67.5 = 68.0"),
+                             user::kPatienceMs);
     rig.lab.control().setPace(0.0);
     rig.click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
@@ -525,7 +531,8 @@ void TestLessons::aStepCanRaceAnEarlierOne()
     rig.lab.control().setPace(0.0);
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
     rig.click("Back");  // The race has also measured the step that was skipped.
-    QVERIFY(rig.session.measured() && rig.isEnabled("Start"));
+    QVERIFY(rig.session.measured());
+    QVERIFY(rig.isEnabled("Start"));
 }
 
 void TestLessons::aLecturerJumpsToAnyStep()
@@ -533,7 +540,8 @@ void TestLessons::aLecturerJumpsToAnyStep()
     LessonRig rig;
     rig.begin("graphs");
     rig.click("Step 5");
-    QVERIFY(rig.shows("Step 5 of 6") && !user::findIn<QPushButton>(*rig.page, "Step 7"));
+    QVERIFY(rig.shows("Step 5 of 6"));
+    QVERIFY(!user::findIn<QPushButton>(*rig.page, "Step 7"));
     QVERIFY(QTest::qWaitForWindowActive(rig.page.get()));
     QTest::keyClick(rig.page.get(), Qt::Key_2, Qt::AltModifier);
     QTRY_VERIFY_WITH_TIMEOUT(rig.shows("Step 2 of 6"), user::kPatienceMs);
@@ -661,7 +669,8 @@ void TestLessons::formulasHaveFractionsAndScripts()
     const QSize plain = inkOf("888");
     QVERIFY(inkOf("\\frac{888}{888}").height() > 2 * plain.height());
     QVERIFY(inkOf("\\frac{888}{888}").width() < 1.5 * plain.width());
-    QVERIFY(inkOf("8^{88}").height() > plain.height() && inkOf("8^{88}").width() < plain.width());
+    QVERIFY(inkOf("8^{88}").height() > plain.height());
+    QVERIFY(inkOf("8^{88}").width() < plain.width());
     for (const char* unfinished : {"\\frac", "{", "_", "\\bar"}) {
         QVERIFY(inkOf("888" + QString(unfinished).repeated(3)).width() > 0);
     }

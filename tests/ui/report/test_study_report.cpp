@@ -187,7 +187,8 @@ void TestStudyReport::aStudyOnSeveralPcsMentionsNoCentralizedModel()
     QCOMPARE(studyPage(study).charts.front().bars.size(), std::size_t(2));
     const QString text =
         pagesOf(write(report::buildStudyReport(study, {}, {}, {}), "pcs.pdf", "en")).join(u' ').simplified();
-    QVERIFY(text.contains("on its own PC") && text.contains("have every site agree"));
+    QVERIFY(text.contains("on its own PC"));
+    QVERIFY(text.contains("have every site agree"));
     QVERIFY(!text.contains(QRegularExpression("[Cc]entralized|[Aa]ll-reduce|policy")));
 }
 
@@ -245,7 +246,8 @@ void TestStudyReport::imagesAreLargeAndNamed()
         const QStringList last =
             runProgram("pdfimages", {"-list", pdf}).out.trimmed().section(u'\n', -1).split(u' ', Qt::SkipEmptyParts);
         const double pixelsPerInch = last.value(12).toDouble();
-        QVERIFY2(pixelsPerInch > 0.0 && kCentimetersPerInch * last[3].toDouble() / pixelsPerInch >= minCentimeters,
+        QVERIFY2(pixelsPerInch > 0.0, qPrintable(last.join(u' ')));
+        QVERIFY2(kCentimetersPerInch * last[3].toDouble() / pixelsPerInch >= minCentimeters,
                  qPrintable(last.join(u' ')));
     }
 }
@@ -258,7 +260,8 @@ void TestStudyReport::theCommandAddsImagesOnlyOnRequest()
     QVERIFY(!hasImages(path));
     QCOMPARE(cli(command + QStringList{"--images", "--title", "Line 4", "--author", "A. Sato"}).code, 0);
     const QString first = withoutSpaces(pagesOf(path).value(0));
-    QVERIFY2(first.contains("Line4") && first.contains("A.Sato"), qPrintable(first));
+    QVERIFY2(first.contains("Line4"), qPrintable(first));
+    QVERIFY2(first.contains("A.Sato"), qPrintable(first));
     QVERIFY(hasImages(path));
 }
 

@@ -102,8 +102,9 @@ class TestOtherPcs : public QObject {
         QByteArray text = "width,height,result,split\n";
         for (int row = offset; row < offset + rows; ++row) {
             const int width = row * 37 % 101;
+            const char* const splitCell = row % 8 < 2 ? "test\n" : "train\n";
             text += QByteArray::number(width) + ".5," + QByteArray::number(100 - width + row * 11 % 17 + row % 2 * 40) +
-                    (row % 2 == 1 ? ".25,NG," : ".25,OK,") + (row % 8 < 2 ? "test\n" : "train\n");
+                    (row % 2 == 1 ? ".25,NG," : ".25,OK,") + splitCell;
         }
         user_files::write(m_folder->path(), {{name, text}});
         return m_folder->filePath(name);
@@ -215,7 +216,8 @@ private Q_SLOTS:
         click(nagoya(), "Decline");
         QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).failure().contains("Nagoya"), kPatienceMs);
         QVERIFY(shows(osaka(), studyOf(osaka()).failure()));
-        QVERIFY(studyOf(nagoya()).isEmpty() && !nagoya().sessions().yourData.isAsked());
+        QVERIFY(studyOf(nagoya()).isEmpty());
+        QVERIFY(!nagoya().sessions().yourData.isAsked());
 
         click(osaka(), "Ask the other PCs again");
         click(osaka(), "Take part and ask the others");
@@ -243,7 +245,8 @@ private Q_SLOTS:
         click(nagoya(), "Check the data");
         click(nagoya(), "Continue");
         QVERIFY(!user::control<QPushButton>(nagoya(), "Take part").isEnabled());  // A double click is no consent.
-        QVERIFY(shows(nagoya(), "NG: 40") && shows(nagoya(), "OK: 40"));
+        QVERIFY(shows(nagoya(), "NG: 40"));
+        QVERIFY(shows(nagoya(), "OK: 40"));
         click(nagoya(), "Take part");
         waitForResults();
         for (MainWindow* window : {&osaka(), &nagoya()}) {
@@ -251,7 +254,8 @@ private Q_SLOTS:
             QVERIFY(shows(*window, "2 sites"));
             click(*window, "3 Review");
             QVERIFY(shows(*window, "Corrections count in the next study with other PCs."));
-            QVERIFY(user::findIn<QComboBox>(*window, "Site") == nullptr && shows(*window, "of 10"));
+            QVERIFY(user::findIn<QComboBox>(*window, "Site") == nullptr);
+            QVERIFY(shows(*window, "of 10"));
             click(*window, "4 Export");
             QCOMPARE(user::control<QComboBox>(*window, "Model").count(), 2);
             user::choose(*window, "Model", name + ": the shared model");
@@ -365,7 +369,8 @@ private Q_SLOTS:
         QVERIFY(clickAndAnswer(osaka(), "Remove Nagoya", "Cancel").contains("A study is unfinished"));
         QVERIFY(clickAndAnswer(osaka(), "Stop leading", "Cancel").contains("A study is unfinished"));
         QVERIFY(clickAndAnswer(nagoya(), "Leave", "Cancel").contains("A study is unfinished"));
-        QVERIFY(pcsOf(osaka()).hasUnfinishedStudy() && pcsOf(nagoya()).hasUnfinishedStudy());
+        QVERIFY(pcsOf(osaka()).hasUnfinishedStudy());
+        QVERIFY(pcsOf(nagoya()).hasUnfinishedStudy());
     }
 
     void aSiteWithTooFewGoodPartsCannotConsent()

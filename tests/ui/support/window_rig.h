@@ -100,7 +100,8 @@ inline QAction* findMenuItem(const MainWindow& window, const QStringList& path)
 inline void chooseMenuItem(const MainWindow& window, const QStringList& path)
 {
     QAction* item = findMenuItem(window, path);
-    QVERIFY2(item != nullptr && item->isEnabled(), qPrintable(path.join(u'/')));
+    QVERIFY2(item != nullptr, qPrintable(path.join(u'/')));
+    QVERIFY2(item->isEnabled(), qPrintable(path.join(u'/')));
     item->trigger();
 }
 

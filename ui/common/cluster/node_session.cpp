@@ -3,6 +3,10 @@
 
 #include "ui/common/engine_text.h"
 
+#include <QThread>
+
+#include <cassert>
+
 namespace gossip::ui {
 
 namespace {
@@ -20,6 +24,7 @@ NodeSession::NodeSession(QObject* parent) : QObject(parent)
 
 void NodeSession::invite()
 {
+    assert(QThread::currentThread() == thread());
     if (m_status.isLeader) {
         m_node->invite();
         poll();
@@ -36,11 +41,13 @@ void NodeSession::invite()
 
 void NodeSession::join(const QString& code, const QString& address)
 {
+    assert(QThread::currentThread() == thread());
     replaceNode(std::bind_front(&Node::join, m_options, code.toStdString(), address.toStdString()));
 }
 
 void NodeSession::leave()
 {
+    assert(QThread::currentThread() == thread());
     replaceNode([folder = m_options.folder] {
         forgetNodes(folder);
         return std::unique_ptr<Node>();

@@ -10,9 +10,11 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QThread>
 
 #include <algorithm>
 #include <atomic>
+#include <cassert>
 #include <optional>
 #include <utility>
 
@@ -73,6 +75,7 @@ ImportSession::ImportSession(std::string backbone, QObject* parent) : QObject(pa
 
 void ImportSession::openPath(const QString& path, const QStringList& folders)
 {
+    assert(QThread::currentThread() == thread());
     ImportSettings settings;
     settings.pendingBackbone = m_backbone;
     DatasetSpec& dataset = settings.requested.dataset;
@@ -128,6 +131,7 @@ bool ImportSession::appliesCorrections() const
 
 void ImportSession::setAppliesCorrections(bool applies)
 {
+    assert(m_correctedStudy.has_value());
     ImportSettings next = m_settings;
     next.declinedCorrections = applies ? QString() : m_correctedStudy->folder;
     change(std::move(next));
@@ -156,6 +160,7 @@ bool ImportSession::offersBackbone() const
 
 Scenario ImportSession::scenario() const
 {
+    assert(m_found != nullptr);
     ScenarioDocument result(m_found->report.proposal);
     for (const auto& [key, json] : m_settings.choices) {
         // A choice that the latest import no longer allows is skipped.
@@ -175,6 +180,7 @@ void ImportSession::setImport(const ImportSpec& import)
 
 void ImportSession::setCrop(const ImageArea& crop)
 {
+    assert(m_found != nullptr);
     ImportSettings next = m_settings;
     if (!requested().model.backbone.empty()) {
         // The request goes back to having no backbone, so that the inspection switches to it again and proposes the
@@ -207,6 +213,7 @@ void ImportSession::setFalseAlarmRate(double rate)
 
 void ImportSession::setBackbone(const std::string& backbone)
 {
+    assert(m_found != nullptr);
     ImportSettings next = m_settings;
     next.requested = requestModel(requested(), m_found->report, backbone);
     // The model that the user chose for the earlier recipe gives way to the one that is proposed for the new recipe.

@@ -4,6 +4,9 @@
 #include "ui/common/engine_text.h"
 #include "ui/data/study/study_session.h"
 
+#include <QThread>
+
+#include <cassert>
 #include <chrono>
 #include <utility>
 
@@ -46,6 +49,7 @@ WatchSession::WatchSession(const StudySession& study) : m_study(study)
 
 void WatchSession::start(const StudyModel& model, const QString& folder, const QString& log)
 {
+    assert(QThread::currentThread() == thread());
     stop();
     const Study& study = *m_study.study();
     m_studyFolder = m_study.folder();
@@ -105,6 +109,7 @@ void WatchSession::poll()
 
 void WatchSession::show(datasets::WatchUpdate update)
 {
+    assert(QThread::currentThread() == thread());
     m_pause.start(update.pause);
     const datasets::WatchUpdate& last = m_state.update;
     const bool hasOtherDelay = update.delay.str() != last.delay.str();

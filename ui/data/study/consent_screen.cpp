@@ -101,7 +101,7 @@ void ConsentScreen::showEvent(QShowEvent*)
 QString ConsentScreen::obstacle()
 {
     const ImportSession& import = m_session.importSession();
-    const Result<StudyOffer>& offer = m_session.offer();
+    const Result<StudyOffer> offer = m_session.offer();
     if (!m_session.isAsked()) {
         return tr("The leader has withdrawn its request, or is no longer connected. It can ask again.");
     }

@@ -12,7 +12,9 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QThread>
 
+#include <cassert>
 #include <utility>
 
 namespace gossip::ui {
@@ -36,6 +38,7 @@ void StudySession::repeat(Scenario scenario)
 
 void StudySession::begin(const StudyOptions& options, const std::optional<Consent>& consent)
 {
+    assert(QThread::currentThread() == thread());
     close();
     m_folder = reserveRunFolder(m_reservation, *options.scenario, "study-");
     run(options, consent.has_value(), consent);
@@ -96,6 +99,7 @@ Result<Study> StudySession::runInBackground(StudyOptions options, Node* node, co
 
 void StudySession::setProgress(Progress::Stage stage, double share)
 {
+    assert(QThread::currentThread() == thread());
     constexpr double kMinShareForEstimate = 0.15;
     // Reports that arrive after cancel() must not replace the stage `stopping`.
     if (stage < m_progress.stage) {
@@ -140,6 +144,7 @@ BackgroundJob::Completion StudySession::readFolder(const QString& path, const Re
 
 void StudySession::showContents(Contents contents, const Result<Study>& outcome)
 {
+    assert(QThread::currentThread() == thread());
     m_reservation.release();
     if (review() && contents.review) {
         contents.review = review();  // New prices do not end the review.

@@ -105,7 +105,7 @@ QString Timeline::titleOf(const LabRun& run) const
     for (const int worker : timelineWorkers(run.scenario)) {
         forEachActivity(run, worker, status.timeS - spanS(), [&](const ActivitySpan& activity) {
             const double durationS = activity.endS - activity.startS;
-            if (!activity.isWorking && !status.faults->isDown(worker)) {
+            if (!activity.isWorking && !status.interventions->isDown(worker)) {
                 waitedS += durationS;
             }
             shownS += durationS;

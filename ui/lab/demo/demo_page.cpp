@@ -432,7 +432,7 @@ void DemoPage::refreshFaultButtons()
 QString DemoPage::faultSentence()
 {
     const LabRunPtr& run = m_demo.lab(DemoRun::broken).history().selected();
-    if (!run || run->faults().empty()) {
+    if (!run || run->interventions().empty()) {
         return tr("The factories start again, and one of them will lose its link.");
     }
     const bool isSomeoneMissing = hasFaults(run->latest().status);
@@ -462,7 +462,7 @@ QString DemoPage::liveRaceSentence()
     if (std::ranges::all_of(runs, hasMissed)) {
         return tr("Live: neither reached the target in this race.");
     }
-    if (!gossipRun.faults().empty()) {
+    if (!gossipRun.interventions().empty()) {
         return tr("Live: during a cut, Factory B works alone on both sides.");
     }
     const auto hasFinished = [](const LabRunPtr& run) { return run->toTarget() || run->summary; };

@@ -7,7 +7,9 @@
 
 #include <QDir>
 #include <QRandomGenerator>
+#include <QThread>
 
+#include <cassert>
 #include <utility>
 
 namespace gossip::ui {
@@ -38,6 +40,7 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
 
 void DemoSession::goTo(Scene wanted)
 {
+    assert(QThread::currentThread() == thread());
     const Scene previous = std::exchange(m_scene, wanted);
     // The result compares the first two runs, even if the presenter has skipped their scenes.
     if (wanted >= Scene::alone) {
@@ -95,6 +98,7 @@ std::optional<report::DemoEnding> DemoSession::ending() const
 
 void DemoSession::saveHandout(const QString& path)
 {
+    assert(ending().has_value());
     m_saving.start([this, path, handout = report::demoHandout(*ending(), m_races),
                     language = Language::current().toStdString()]() -> BackgroundJob::Completion {
         return [this, path, written = writeReport(handout, path.toStdString(), language)] {

@@ -145,7 +145,7 @@ void RaceCard::showRun(const LabRunPtr& run)
 
     // The race is about the time. Only after a partition, when the target is out of reach, does the accuracy matter.
     const std::optional<QPointF> score = run->curves().score.newest();
-    if (score && !run->faults().empty()) {
+    if (score && !run->interventions().empty()) {
         m_accuracy->setText(number(percentText(score->y() / 100.0, 0), tr("correct now")));
     } else {
         m_accuracy->setText({});

@@ -55,7 +55,7 @@ QString loggedEventKindText(const Event& event)
     case EventKind::failed:
         return EventLog::tr("Run failed");
     case EventKind::unknown:
-    case EventKind::fault:
+    case EventKind::intervention:
         break;  // These have no fixed text.
     }
     return QString::fromStdString(eventKindName(event));
@@ -63,16 +63,16 @@ QString loggedEventKindText(const Event& event)
 
 QString loggedEventText(const Event& event)
 {
-    if (event.fault) {
-        return engineText(report::describeFault(*event.fault, event.phase));
+    if (event.intervention) {
+        return engineText(report::describeIntervention(*event.intervention, event.phase));
     }
     return loggedEventKindText(event);
 }
 
 QString loggedEventSubject(const Event& event, const Scenario& scenario)
 {
-    if (event.fault && !event.fault->workers.empty()) {
-        return workerListText(scenario, event.fault->workers);
+    if (event.intervention && !event.intervention->workers.empty()) {
+        return workerListText(scenario, event.intervention->workers);
     }
     const QString subject = QString::fromStdString(event.subject);
     if (subject == QLatin1String("network")) {

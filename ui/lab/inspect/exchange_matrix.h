@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/network/events.h"
+#include "engine/exchange/interventions/events.h"
 #include "ui/common/plot/plot_view.h"
 
 #include <QStringList>

@@ -80,7 +80,7 @@ ExportTask makeTablesTask(const std::vector<LabRunPtr>& runs, ExportedCurves cur
                             .scenario = run->scenario,
                             .settings = run->settings()});
         // The table of the events has the details, which would otherwise fill every row.
-        const QStringList faults = RunTexts::faultLabels(withoutUnusedFaults(run->repeatedScenario()));
+        const QStringList faults = RunTexts::faultLabels(withoutUnusedInterventions(run->repeatedScenario()));
         exported.back().settings["faults"] = nlohmann::json(faults.join(QLatin1String("; ")).toStdString()).dump();
     }
     std::ranges::sort(exported, {}, &ExportedRun::number);

@@ -119,7 +119,7 @@ void MapPanel::refresh(std::optional<double> momentS)
         m_map->setMarkedReplica(m_lab.pickedWorker());
     }
     m_allWorkers->setVisible(m_map->enlargedWorker().has_value());
-    m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
+    m_gap->setText(tr("Spectral gap γ = %1").arg(numberText(m_map->gap(), 3)));
     m_gap->setVisible(m_map->gap().has_value());
     m_caption->setText(caption(momentS));
     const std::vector<LabRunPtr> runs = m_lab.history().shownRuns();

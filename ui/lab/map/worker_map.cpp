@@ -289,7 +289,7 @@ bool WorkerMap::isGossipOff() const
 /// Returns true if a fault separates two replicas, or their real PCs cannot reach each other.
 bool WorkerMap::isLinkCut(int a, int b, const LabMoment* shown) const
 {
-    if (shown != nullptr && !shown->status.faults->canDeliver(a, b)) {
+    if (shown != nullptr && !shown->status.interventions->canDeliver(a, b)) {
         return true;
     }
     const ClusterNodeStatus* first = nodeOf(a);
@@ -331,7 +331,8 @@ void WorkerMap::paintLinks(QPainter& painter) const
     const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
     for (const auto& [a, b] : m_links) {
         const bool isCut = isLinkCut(a, b, shown);
-        const bool isIdle = shown != nullptr && (shown->status.faults->isDown(a) || shown->status.faults->isDown(b));
+        const bool isIdle =
+            shown != nullptr && (shown->status.interventions->isDown(a) || shown->status.interventions->isDown(b));
         QColor color = mapLinkColor(isCut, isSlow);
         color.setAlphaF(isIdle ? 0.15F : 0.5F);
         painter.setPen(QPen(color, lineWidth, isCut ? Qt::DotLine : Qt::SolidLine));

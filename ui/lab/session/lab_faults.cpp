@@ -15,42 +15,42 @@ namespace {
 constexpr double kSlowdownFactor = 4.0;
 
 /// \param replicas  Numbered as on the map, where the server follows the workers.
-Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> replicas)
+Intervention faultFor(InterventionKind kind, const RunStatus& status, std::vector<int> replicas)
 {
     std::ranges::replace(replicas, int(status.workers.size()), kServerReplica);
-    Fault fault;
+    Intervention fault;
     fault.kind = kind;
     fault.workers = std::move(replicas);
     return fault;
 }
 
 /// Returns the command that makes the steps of \p replicas take \p factor times as long as normally.
-Fault slowdown(const RunStatus& status, const std::vector<int>& replicas, double factor)
+Intervention slowdown(const RunStatus& status, const std::vector<int>& replicas, double factor)
 {
-    Fault fault = faultFor(FaultKind::slow, status, replicas);
+    Intervention fault = faultFor(InterventionKind::slow, status, replicas);
     fault.factor = factor;
     return fault;
 }
 
 /// Returns the command that separates \p replicas from all others, in addition to any partition that exists.
-Fault disconnection(const RunStatus& status, const std::vector<int>& replicas)
+Intervention disconnection(const RunStatus& status, const std::vector<int>& replicas)
 {
     const int workers = int(status.workers.size());
     // A partition always leaves the server with worker 0, so these two lose their links instead.
     const auto isWorkerZeroOrServer = [workers](int replica) { return replica == 0 || replica == workers; };
     if (status.server && std::ranges::any_of(replicas, isWorkerZeroOrServer)) {
-        Fault fault = faultFor(FaultKind::link, status, replicas);
+        Intervention fault = faultFor(InterventionKind::link, status, replicas);
         fault.loss = 1.0;
         return fault;
     }
     // Each side of the present partition is split into the workers that are cut off and the rest.
     std::map<std::pair<int, bool>, std::vector<int>> sides;
     for (int worker = 0; worker < workers; ++worker) {
-        const int presentSide = status.faults->sides()[std::size_t(worker)];
+        const int presentSide = status.interventions->sides()[std::size_t(worker)];
         const bool isCutOff = std::ranges::find(replicas, worker) != replicas.end();
         sides[{presentSide, isCutOff}].push_back(worker);
     }
-    Fault fault = faultFor(FaultKind::partition, status, {});
+    Intervention fault = faultFor(InterventionKind::partition, status, {});
     for (const auto& [side, members] : sides) {
         fault.groups.push_back(members);
     }
@@ -84,17 +84,17 @@ bool hasStopped(const RunStatus& status, int replica)
 bool isDisconnected(const RunStatus& status, int replica)
 {
     const int replicas = int(status.workers.size()) + (status.server ? 1 : 0);
-    if (!status.faults->isPartitioned() && !status.faults->hasLinkFaults()) {
+    if (!status.interventions->isPartitioned() && !status.interventions->hasLinkFaults()) {
         return false;
     }
     int reached = 1;
     for (int other = 0; other < replicas; ++other) {
-        if (other != replica && status.faults->canDeliver(replica, other)) {
+        if (other != replica && status.interventions->canDeliver(replica, other)) {
             ++reached;
         }
     }
     if (2 * reached == replicas) {
-        return replica != 0 && !status.faults->canDeliver(replica, 0);
+        return replica != 0 && !status.interventions->canDeliver(replica, 0);
     }
     return 2 * reached < replicas;
 }
@@ -138,12 +138,12 @@ std::vector<int> workersToDisconnect(const Scenario& scenario, int worker, int w
 
 }  // namespace
 
-std::optional<Fault> settingCommand(const Scenario& scenario, const std::string& path)
+std::optional<Intervention> settingCommand(const Scenario& scenario, const std::string& path)
 {
-    Fault command;
-    command.kind = FaultKind::network;
+    Intervention command;
+    command.kind = InterventionKind::network;
     if (path == "protocol.probability") {
-        command.kind = FaultKind::probability;
+        command.kind = InterventionKind::probability;
         command.probability = initialExchangeProbability(scenario.protocol).value_or(0.0);
     } else if (path == "network.packet_loss") {
         command.packetLoss = scenario.network.packetLoss;
@@ -163,9 +163,9 @@ bool isAffected(const RunStatus& status, LabFault fault, int replica)
 {
     switch (fault) {
     case LabFault::crash:
-        return status.faults->isDown(replica) || hasStopped(status, replica);
+        return status.interventions->isDown(replica) || hasStopped(status, replica);
     case LabFault::slowDown:
-        return status.faults->isSlowed(replica);
+        return status.interventions->isSlowed(replica);
     case LabFault::disconnect:
         return isDisconnected(status, replica);
     }
@@ -176,7 +176,7 @@ bool isOutOfContact(const Scenario& scenario, const RunStatus& status, int repli
 {
     const bool hasDiverged =
         replica < std::ssize(status.workers) && status.workers[std::size_t(replica)].state == WorkerState::diverged;
-    const bool hasOtherCause = hasDiverged || status.faults->isDown(replica);
+    const bool hasOtherCause = hasDiverged || status.interventions->isDown(replica);
     return scenario.clock == Clock::distributed && hasStopped(status, replica) && !hasOtherCause;
 }
 
@@ -205,7 +205,7 @@ void injectFault(RunSession& run, LabFault fault, const std::vector<int>& replic
     }
     switch (fault) {
     case LabFault::crash:
-        run.post(faultFor(FaultKind::crash, status, replicas));
+        run.post(faultFor(InterventionKind::crash, status, replicas));
         break;
     case LabFault::slowDown:
         run.post(slowdown(status, replicas, kSlowdownFactor));
@@ -221,30 +221,32 @@ void endFault(RunSession& run, LabFault fault, int replica)
     const RunStatus& status = run.mainRun().latest.status;
     switch (fault) {
     case LabFault::crash:
-        run.post(faultFor(FaultKind::rejoin, status, {replica}));
+        run.post(faultFor(InterventionKind::rejoin, status, {replica}));
         break;
     case LabFault::slowDown:
         run.post(slowdown(status, {replica}, 1.0));
         break;
     case LabFault::disconnect:
-        run.endFaults(
-            [](const Fault& each) { return each.kind == FaultKind::partition || each.kind == FaultKind::link; });
+        run.endInterventions([](const Intervention& each) {
+            return each.kind == InterventionKind::partition || each.kind == InterventionKind::link;
+        });
         break;
     }
 }
 
 bool hasFaults(const RunStatus& status)
 {
-    const bool hasOnlySettings = std::ranges::all_of(status.faults->active(), isSetting, &FaultInstance::fault);
+    const bool hasOnlySettings =
+        std::ranges::all_of(status.interventions->active(), isSetting, &InterventionInstance::intervention);
     return !hasOnlySettings || !divergedWorkers(status).empty();
 }
 
 void restoreAll(RunSession& run)
 {
     const RunStatus& status = run.mainRun().latest.status;
-    run.endFaults(std::not_fn(isSetting));
+    run.endInterventions(std::not_fn(isSetting));
     if (const std::vector<int> diverged = divergedWorkers(status); !diverged.empty()) {
-        run.post(faultFor(FaultKind::rejoin, status, diverged));
+        run.post(faultFor(InterventionKind::rejoin, status, diverged));
     }
 }
 

@@ -16,7 +16,7 @@ class RunSession;
 
 /// Returns the command that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
 /// cannot change during a run.
-std::optional<Fault> settingCommand(const Scenario& scenario, const std::string& path);
+std::optional<Intervention> settingCommand(const Scenario& scenario, const std::string& path);
 
 enum class LabFault { crash, slowDown, disconnect };
 

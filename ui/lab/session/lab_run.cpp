@@ -75,7 +75,7 @@ void LabRun::add(const RunUpdate& update)
 {
     if (!hasStarted()) {
         m_outages = OutageTracker(scenario);
-        m_faultHistory = FaultHistory(scenario);
+        m_interventionHistory = InterventionHistory(scenario);
         m_target = TargetAccuracyMonitor(scenario);
         const int workerCount = effectiveWorkerCount(scenario);
         const int curveCount = std::min(workerCount, kMaxWorkerCurves);
@@ -128,8 +128,8 @@ void LabRun::addEvents(const std::vector<Event>& added)
 {
     for (const Event& event : added) {
         m_outages.update(event);
-        m_faultHistory.add(event);
-        if (event.fault) {
+        m_interventionHistory.add(event);
+        if (event.intervention) {
             m_settings.clear();
         }
         if (event.subject == leader && event.kind == EventKind::nodeSilent) {
@@ -315,19 +315,19 @@ MetricsRow LabRun::totals() const
     return row;
 }
 
-std::vector<FaultInstance> LabRun::faults() const
+std::vector<InterventionInstance> LabRun::interventions() const
 {
     if (!hasStarted()) {
         return {};
     }
-    return m_outages.combinedWith(*m_latest.status.faults);
+    return m_outages.combinedWith(*m_latest.status.interventions);
 }
 
 Scenario LabRun::repeatedScenario() const
 {
     Scenario repeated = scenario;
     if (wasChangedByHand()) {
-        repeated.faults = m_faultHistory.schedule();
+        repeated.interventions = m_interventionHistory.schedule();
     }
     return repeated;
 }
@@ -336,9 +336,10 @@ Result<ScenarioDocument> LabRun::repeatedDocument() const
 {
     // A run misses the commands that came after its end, and those for a server that it does not have.
     const LabRunPtr other = opponent.lock();
-    const bool hasOtherSeenMore = other && other->m_faultHistory.manualChanges() > m_faultHistory.manualChanges();
+    const bool hasOtherSeenMore =
+        other && other->m_interventionHistory.manualChanges() > m_interventionHistory.manualChanges();
     const LabRun& mostComplete = hasOtherSeenMore ? *other : *this;
-    return document.withFaults(mostComplete.repeatedScenario().faults);
+    return document.withFaults(mostComplete.repeatedScenario().interventions);
 }
 
 LabMoment LabRun::momentAt(double timeS) const

@@ -4,7 +4,7 @@
 #include "engine/lessons/lesson.h"
 #include "engine/report/figure.h"
 #include "engine/run/metrics/derived_metrics.h"
-#include "engine/run/metrics/fault_history.h"
+#include "engine/run/metrics/intervention_history.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/metrics/ranking.h"
 #include "engine/run/run.h"
@@ -102,15 +102,18 @@ public:
     /// Returns the latest measurements, also while the run awaitsCurves. The traffic includes the upload().
     [[nodiscard]] MetricsRow totals() const;
     [[nodiscard]] double totalSeconds() const { return totals().timeS + upload().seconds; }
-    [[nodiscard]] bool hasStarted() const { return m_latest.status.faults != nullptr; }  ///< True after one update.
+    [[nodiscard]] bool hasStarted() const
+    {
+        return m_latest.status.interventions != nullptr;
+    }  ///< True after one update.
     [[nodiscard]] const LabMoment& latest() const { return m_latest; }
     /// Returns the run as it was at \p timeS, with the last measurements that had been taken by then.
     [[nodiscard]] LabMoment momentAt(double timeS) const;
     [[nodiscard]] const LabCurves& curves() const { return m_curves; }
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
     /// Returns the past and present faults: the injected ones, followed by the real outages of other PCs.
-    [[nodiscard]] std::vector<FaultInstance> faults() const;
-    [[nodiscard]] bool wasChangedByHand() const { return m_faultHistory.manualChanges() > 0; }
+    [[nodiscard]] std::vector<InterventionInstance> interventions() const;
+    [[nodiscard]] bool wasChangedByHand() const { return m_interventionHistory.manualChanges() > 0; }
     /// Returns `scenario` with the faults and the slider changes that the user has made so far.
     [[nodiscard]] Scenario repeatedScenario() const;
     /// Like repeatedScenario(), for `document`. In a race, it has what the user did to either run.
@@ -162,7 +165,7 @@ private:
     double m_longestStandstillS = 0.0;
     bool m_hasMissedLeader = false;
     OutageTracker m_outages;
-    FaultHistory m_faultHistory;
+    InterventionHistory m_interventionHistory;
     std::optional<MetricsRow> m_firstMetrics;
     // These are empty until they are first asked for.
     mutable RunSettings m_settings;

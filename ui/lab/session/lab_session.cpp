@@ -9,7 +9,10 @@
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 
+#include <QThread>
+
 #include <array>
+#include <cassert>
 #include <utility>
 
 namespace gossip::ui {
@@ -59,7 +62,7 @@ void LabSession::connectSettings()
         m_dataKeyOfSettings = dataKeyOf(m_settings.scenario());
         Q_EMIT settingsChanged();
     });
-    connect(&m_settings, &LabSettings::liveKeyChanged, this, [this](const Fault& command) {
+    connect(&m_settings, &LabSettings::liveKeyChanged, this, [this](const Intervention& command) {
         m_control.post(command);
         if (!m_control.isInProgress()) {  // Otherwise the change is a part of the run.
             m_hasNewSettings = true;
@@ -111,6 +114,7 @@ NetworkDialog::Target LabSession::networkTarget()
 
 void LabSession::load(const ScenarioDocument& experiment)
 {
+    assert(QThread::currentThread() == thread());
     restore({.experiment = experiment, .document = experiment, .rival = exampleRival(experiment.scenario())});
 }
 
@@ -271,12 +275,12 @@ void LabSession::launchSecondTurn(const SecondTurn& turn, const LabRun& first)
                                     .arg(protocolText(turn.protocol)));
         return;
     }
-    const std::vector<Fault> faults = first.repeatedScenario().faults;
+    const std::vector<Intervention> faults = first.repeatedScenario().interventions;
     Result<ScenarioDocument> rival = turn.document.with({"protocol.id=" + turn.protocol});
     if (rival && !isOnPcs) {
         Scenario withFaults = rival->scenario();
-        withFaults.faults = faults;
-        rival = rival->withFaults(withoutUnusedFaults(withFaults).faults);
+        withFaults.interventions = faults;
+        rival = rival->withFaults(withoutUnusedInterventions(withFaults).interventions);
     }
     if (!rival) {
         Q_EMIT m_control.failed(engineText(rival.error()));

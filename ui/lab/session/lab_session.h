@@ -108,6 +108,8 @@ public:
     [[nodiscard]] std::string waitingRival() const { return m_secondTurn ? m_secondTurn->protocol : std::string(); }
     /// Returns the exchange at which the run has paused, or null.
     [[nodiscard]] const Mix* shownMix() const;
+    /// Returns true if further exchanges have happened at the same instant. The map shows their effect already.
+    [[nodiscard]] bool hasFurtherMixes() const { return m_pendingMixes.size() > 1; }
     /// What the Lab has set up, for repeating it elsewhere.
     struct Setup {
         Result<ScenarioDocument> document;

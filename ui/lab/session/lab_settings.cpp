@@ -15,6 +15,8 @@
 #include "ui/lab/session/run_texts.h"
 
 #include <QSettings>
+#include <QThread>
+#include <cassert>
 #include <utility>
 
 namespace gossip::ui {
@@ -214,6 +216,7 @@ bool LabSettings::canRivalUse(const std::string& path) const
 
 void LabSettings::setDocument(const ScenarioDocument& document)
 {
+    assert(QThread::currentThread() == thread());
     m_state.document = document;
     Q_EMIT replaced();
 }
@@ -234,7 +237,7 @@ QString LabSettings::setField(const std::string& path, const std::string& json)
         return engineText(next.error());
     }
     m_state = *next;
-    if (const std::optional<Fault> command = settingCommand(scenario(), path)) {
+    if (const std::optional<Intervention> command = settingCommand(scenario(), path)) {
         Q_EMIT liveKeyChanged(*command);
     } else {
         Q_EMIT replaced();
@@ -250,7 +253,7 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
     }
     const State before = std::exchange(m_state, *next);
     for (const std::string& key : differingKeys(scenario(), before.document.scenario())) {
-        if (const std::optional<Fault> command = settingCommand(scenario(), key)) {
+        if (const std::optional<Intervention> command = settingCommand(scenario(), key)) {
             Q_EMIT liveKeyChanged(*command);
         }
     }

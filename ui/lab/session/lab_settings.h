@@ -93,7 +93,7 @@ Q_SIGNALS:
     void replaced();  ///< The change may affect the workers or the data that the map shows.
     void adjusted();  ///< The change does not affect the map.
     /// A key has changed that a run in progress can take over, by \p command.
-    void liveKeyChanged(const gossip::Fault& command);
+    void liveKeyChanged(const gossip::Intervention& command);
 
 private:
     [[nodiscard]] Result<State> withKey(const std::string& path, const std::string& json) const;

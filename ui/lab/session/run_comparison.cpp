@@ -129,7 +129,7 @@ QString RunComparison::phrase(const LabRun& run, const std::string& key)
 
 QString RunComparison::faults(const LabRun& run)
 {
-    const QStringList labels = RunTexts::faultLabels(withoutUnusedFaults(run.repeatedScenario()));
+    const QStringList labels = RunTexts::faultLabels(withoutUnusedInterventions(run.repeatedScenario()));
     if (labels.size() > 1) {
         return tr("%1 and %2 more").arg(labels.front()).arg(labels.size() - 1);
     }

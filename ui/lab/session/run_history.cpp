@@ -6,8 +6,10 @@
 #include "ui/lab/session/run_store.h"
 
 #include <QDir>
+#include <QThread>
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 
 namespace gossip::ui {
@@ -71,6 +73,7 @@ void RunHistory::restore()
 
 void RunHistory::addRestored(const std::vector<std::shared_ptr<LabRun>>& restored)
 {
+    assert(QThread::currentThread() == thread());
     std::vector<LabRunPtr>& own = m_isTemporary ? m_setAside : m_runs;
     std::vector<LabRunPtr> rows;
     for (const LabRunPtr run : restored) {
@@ -146,6 +149,7 @@ std::uint64_t RunHistory::diskBytes(const std::vector<LabRunPtr>& rows) const
 
 void RunHistory::append(const std::shared_ptr<LabRun>& run)
 {
+    assert(QThread::currentThread() == thread());
     const std::vector<LabRunPtr> known = withRepeats(m_runs);
     const auto earlier = std::ranges::find(known, run->folder, &LabRun::folder);
     if (earlier == known.end()) {

@@ -14,8 +14,10 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QThread>
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <span>
 #include <utility>
@@ -103,12 +105,12 @@ void RunSession::resumeFromCheckpoint(const QString& folder, const ScenarioDocum
 }
 
 void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader,
-                            const std::optional<std::vector<Fault>>& faults)
+                            const std::optional<std::vector<Intervention>>& interventions)
 {
     const std::vector<std::string> pcNames = leader->status().connectedNames();
     Result<ScenarioDocument> onPcs = documentForPcs(document, pcNames);
-    if (onPcs && faults) {
-        onPcs = onPcs->withFaults(*faults);
+    if (onPcs && interventions) {
+        onPcs = onPcs->withFaults(*interventions);
     }
     if (!onPcs) {
         clearFailure();
@@ -123,6 +125,7 @@ void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_
 
 void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& member)
 {
+    assert(QThread::currentThread() == thread());
     m_earlyCommands.clear();
     clearFailure();
     m_source = std::make_shared<FollowerSource>(joined, member);
@@ -131,6 +134,7 @@ void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& me
 
 void RunSession::open(const QString& folder)
 {
+    assert(QThread::currentThread() == thread());
     const auto saved = std::make_shared<SavedSource>(QFileInfo(folder).absoluteFilePath());
     load(saved, [this, saved](const Result<void>& outcome) { onFolderRead(*saved, outcome); });
 }
@@ -147,6 +151,7 @@ LaunchRequest RunSession::launchRequest(const ScenarioDocument& document) const
 
 void RunSession::launch(const std::shared_ptr<LaunchedSource>& launched)
 {
+    assert(QThread::currentThread() == thread());
     load(launched, [this](const Result<void>& outcome) { onLaunched(outcome); });
 }
 
@@ -233,7 +238,7 @@ void RunSession::beginPolling()
     m_source->begin();
     applyPace();
     setPhase(Phase::running);
-    for (const Fault& command : std::exchange(m_earlyCommands, {})) {
+    for (const Intervention& command : std::exchange(m_earlyCommands, {})) {
         post(command);
     }
     Q_EMIT started();
@@ -349,7 +354,7 @@ bool RunSession::releaseEndingRuns()
     return true;
 }
 
-void RunSession::post(const Fault& command)
+void RunSession::post(const Intervention& command)
 {
     if (m_phase == Phase::loading) {
         m_earlyCommands.push_back(command);
@@ -358,19 +363,19 @@ void RunSession::post(const Fault& command)
     }
 }
 
-void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
+void RunSession::endInterventions(const std::function<bool(const Intervention&)>& shouldEnd)
 {
     if (!isInProgress()) {
         return;
     }
     m_source->submit([shouldEnd](Run& run, const RunStatus& status) {
         std::vector<std::uint64_t> ids;  // The runs of a race number their faults differently.
-        for (const FaultInstance& instance : status.faults->active()) {
-            if (shouldEnd(instance.fault)) {
+        for (const InterventionInstance& instance : status.interventions->active()) {
+            if (shouldEnd(instance.intervention)) {
                 ids.push_back(instance.id);
             }
         }
-        run.endFaults(ids);
+        run.endInterventions(ids);
     });
 }
 

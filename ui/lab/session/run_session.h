@@ -93,9 +93,9 @@ public:
     /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
     void resumeFromCheckpoint(const QString& folder, const ScenarioDocument& document);
     /// Starts \p document on the PCs that \p leader leads, and sends them the live view.
-    /// \param faults  If given, they replace those of the document once it has a worker for each PC.
+    /// \param interventions  If given, they replace those of the document once it has a worker for each PC.
     void startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader,
-                    const std::optional<std::vector<Fault>>& faults = {});
+                    const std::optional<std::vector<Intervention>>& interventions = {});
     /// Shows the leader's view of a run in which \p member trains.
     void follow(const JoinedRun& joined, const std::shared_ptr<Node>& member);
     /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.
@@ -107,8 +107,8 @@ public:
 
     // These forward to the corresponding functions of gossip::Run. If no run is in progress, they do nothing, except
     // that a run that is still loading its data gets the commands of post() when it starts.
-    void post(const Fault& command);
-    void endFaults(const std::function<bool(const Fault&)>& shouldEnd);
+    void post(const Intervention& command);
+    void endInterventions(const std::function<bool(const Intervention&)>& shouldEnd);
 
 public Q_SLOTS:
     void pause();
@@ -151,7 +151,7 @@ private:
     Phase m_phase = Phase::idle;
     std::shared_ptr<RunSource> m_source;         ///< Never null.
     std::shared_ptr<RunSource> m_loadingSource;  ///< Replaces m_source if it loads successfully. Otherwise null.
-    std::vector<Fault> m_earlyCommands;          ///< Those that were posted during loading.
+    std::vector<Intervention> m_earlyCommands;   ///< Those that were posted during loading.
     std::optional<RunFailure> m_failure;
     std::optional<double> m_pace;
     bool m_isSingleStepping = false;

@@ -26,13 +26,13 @@ constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow 
 constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
 
 /// A slider's network command sets only one of the two losses, latency and bandwidth, so three tell all four apart.
-bool changesSameSetting(const Fault& a, const Fault& b)
+bool changesSameSetting(const Intervention& a, const Intervention& b)
 {
     return a.kind == b.kind && a.packetLoss.has_value() == b.packetLoss.has_value() &&
            a.loss.has_value() == b.loss.has_value() && a.latencyMs.has_value() == b.latencyMs.has_value();
 }
 
-bool continuesMovement(const Fault& change, const Fault& later)
+bool continuesMovement(const Intervention& change, const Intervention& later)
 {
     return changesSameSetting(change, later) && later.atS - change.atS < kSliderMovementS;
 }
@@ -174,24 +174,24 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
     return tr("%1 workers").arg(workers.size());
 }
 
-QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
+QString RunTexts::markLabel(const Intervention& fault, const Scenario& scenario)
 {
-    if (fault.kind == FaultKind::probability) {
+    if (fault.kind == InterventionKind::probability) {
         return tr("p = %1").arg(compactPercentText(fault.probability));
     }
-    if (fault.kind == FaultKind::network && fault.packetLoss) {
+    if (fault.kind == InterventionKind::network && fault.packetLoss) {
         return packetLoss(*fault.packetLoss);
     }
-    if (fault.kind == FaultKind::network && fault.loss) {
+    if (fault.kind == InterventionKind::network && fault.loss) {
         return droppedMessages(*fault.loss);
     }
-    if (fault.kind == FaultKind::network && fault.latencyMs) {
+    if (fault.kind == InterventionKind::network && fault.latencyMs) {
         return latency(*fault.latencyMs);
     }
-    if (fault.kind == FaultKind::network && fault.bandwidthMbps) {
+    if (fault.kind == InterventionKind::network && fault.bandwidthMbps) {
         return bandwidth(*fault.bandwidthMbps);
     }
-    if (fault.kind == FaultKind::partition && fault.groups.size() == 2) {
+    if (fault.kind == InterventionKind::partition && fault.groups.size() == 2) {
         const bool isFirstSmaller = fault.groups.front().size() < fault.groups.back().size();
         const auto& smaller = isFirstSmaller ? fault.groups.front() : fault.groups.back();
         if (smaller.size() == 1) {
@@ -202,7 +202,7 @@ QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
 }
 
 /// A PC cannot tell whether another has failed, or its own cable is out.
-QString RunTexts::outageLabel(const Fault& outage, const LabRun& run)
+QString RunTexts::outageLabel(const Intervention& outage, const LabRun& run)
 {
     const Groups::value_type leader{run.leader, outage.workers};
     if (std::ranges::count(run.scenario.nodes.hosts, leader) > 0) {
@@ -215,12 +215,14 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
 {
     std::vector<RunMark> found;
     const RunStatus& status = run.latest().status;
-    const std::vector<FaultInstance> all = run.faults();
+    const std::vector<InterventionInstance> all = run.interventions();
     for (auto each = all.begin(); each != all.end(); ++each) {
-        const Fault& fault = each->fault;
-        const auto follows = [&fault](const FaultInstance& later) { return continuesMovement(fault, later.fault); };
-        const bool isRealOutage = each - all.begin() >= std::ssize(status.faults->all());
-        if (isRealOutage && fault.kind == FaultKind::crash) {
+        const Intervention& fault = each->intervention;
+        const auto follows = [&fault](const InterventionInstance& later) {
+            return continuesMovement(fault, later.intervention);
+        };
+        const bool isRealOutage = each - all.begin() >= std::ssize(status.interventions->all());
+        if (isRealOutage && fault.kind == InterventionKind::crash) {
             found.push_back({fault.atS, std::min(each->untilS(), status.timeS), outageLabel(fault, run)});
         } else if (!isSetting(fault)) {
             found.push_back({fault.atS, std::min(each->untilS(), status.timeS), markLabel(fault, run.scenario)});
@@ -254,7 +256,7 @@ std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario&
 
 QString RunTexts::settingText(const Scenario& scenario, const std::string& key)
 {
-    if (const std::optional<Fault> command = settingCommand(scenario, key)) {
+    if (const std::optional<Intervention> command = settingCommand(scenario, key)) {
         return markLabel(*command, scenario);
     }
     return tr("%1: %2").arg(engineText(settingLabel(scenario.protocol.id, key)),
@@ -300,9 +302,9 @@ QString RunTexts::evaluationTime(const LabRun& run, double timeS)
 QStringList RunTexts::faultLabels(const Scenario& scenario)
 {
     QStringList labels;
-    const std::vector<Fault>& all = scenario.faults;
+    const std::vector<Intervention>& all = scenario.interventions;
     for (auto each = all.begin(); each != all.end(); ++each) {
-        const auto follows = [each](const Fault& later) { return continuesMovement(*each, later); };
+        const auto follows = [each](const Intervention& later) { return continuesMovement(*each, later); };
         if (!isSetting(*each) || std::none_of(each + 1, all.end(), follows)) {
             labels << markLabel(*each, scenario);
         }
@@ -335,22 +337,27 @@ QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
         sum = weightedSum.arg(ownShare, fixedText(mix.before, 1), receivedShare, fixedText(mix.received(), 1));
         sum += QStringLiteral(" = ") + fixedText(mix.after, 1);
     }
+    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
     const QString receiver = replicaTitle(scenario, mix.worker);
     if (mix.senders.size() > 1) {
-        return tr("%1 mixes in the mean of %2: %3").arg(receiver, names(scenario, mix.senders), sum);
+        const bool hasNeighborValues = scenario.workload != Workload::training && mixing == MixingModel::neighbors;
+        return hasNeighborValues
+                   ? tr("%1 moves toward the mean of its %2 neighbors, which is %3: %4")
+                         .arg(receiver, QString::number(mix.senders.size()), fixedText(mix.received(), 1), sum)
+                   : tr("%1 mixes in the mean of %2: %3").arg(receiver, names(scenario, mix.senders), sum);
     }
     const QString sender = replicaTitle(scenario, mix.senders.front());
     if (mix.partner && scenario.workload == Workload::training) {
-        return tr("%1 and %2 swap their models, and each takes %3.").arg(receiver, sender, sum);
+        return tr("%1 and %2 average their models: %3").arg(receiver, sender, sum);
     }
     if (mix.partner) {
-        return tr("%1 and %2 swap their values. %1 takes %3, and %2 goes from %4 to %5. The sum stays.")
+        return tr("%1 and %2 average. %1 takes %3, and %2 goes from %4 to %5. The sum stays.")
             .arg(receiver, sender, sum, fixedText(mix.partner->before, 1), fixedText(mix.partner->after, 1));
     }
-    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
     if (mixing == MixingModel::pushes || mixing == MixingModel::pushesInTurn) {
-        return tr("%2 pushes to %1, and gives it half of its weight. Only %1 averages, by their weights: %3")
-            .arg(receiver, sender, sum);
+        return tr("%2 pushes to %1 with half of its weight. That makes up %4 of the receiver’s new weight, so it takes "
+                  "%3")
+            .arg(receiver, sender, sum, percentText(mix.share));
     }
     return tr("%1 receives from %2: %3").arg(receiver, sender, sum);
 }
@@ -502,10 +509,10 @@ QString RunTexts::state(const LabRun& run)
     if (run.lacksCpu()) {
         return tr("This PC’s processor is the limit. Use fewer workers, or set Pace to Simulated.");
     }
-    const auto hasJustEnded = [&status](const FaultInstance& each) {
-        return !isSetting(each.fault) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
+    const auto hasJustEnded = [&status](const InterventionInstance& each) {
+        return !isSetting(each.intervention) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
     };
-    if (!hasFaults(status) && std::ranges::any_of(run.faults(), hasJustEnded)) {
+    if (!hasFaults(status) && std::ranges::any_of(run.interventions(), hasJustEnded)) {
         return tr("All workers are running and connected again.");
     }
     return {};

@@ -76,11 +76,11 @@ private:
     static QString manner(const LabRun& run);  ///< Begins a sentence, as "With GoSGD" or "Alone" does.
     static QString cost(const LabRun& run, const Transfer& used);
     static QString outcomeClause(const LabRun& run);  ///< A part of the sentence of raceResult().
-    static QString outageLabel(const Fault& outage, const LabRun& run);
+    static QString outageLabel(const Intervention& outage, const LabRun& run);
     static QString packetLoss(double share);
     static QString droppedMessages(double share);
     static QString protocolKind(const std::string& id);
-    static QString markLabel(const Fault& fault, const Scenario& scenario);
+    static QString markLabel(const Intervention& fault, const Scenario& scenario);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);
 };
 

@@ -86,7 +86,7 @@ QJsonValue unlessCellIsEmpty(const QString& text, const QJsonValue& value)
 
 void setFaultWorkers(QJsonObject& fault, const QString& text)
 {
-    if (!kindOfFault(fault).takes(FaultField::groups)) {
+    if (!kindOfFault(fault).takes(InterventionField::groups)) {
         fault.insert(kFaultWorkersKey, unlessCellIsEmpty(text, indicesFromText(text)));
         return;
     }
@@ -111,11 +111,12 @@ void setFaultValues(QJsonObject& fault, const QString& text)
 }
 
 /// Returns the cell `value` of a new fault, or an empty string if the kind has no values.
-QString initialFaultValues(const FaultKindInfo& kind)
+QString initialFaultValues(const InterventionKindInfo& kind)
 {
-    for (const auto& [field, text] :
-         {std::pair(FaultField::factor, "factor: 4"), std::pair(FaultField::linkSettings, "packet_loss: 0.03"),
-          std::pair(FaultField::probability, "probability: 0.1"), std::pair(FaultField::mode, "mode: noise")}) {
+    for (const auto& [field, text] : {std::pair(InterventionField::factor, "factor: 4"),
+                                      std::pair(InterventionField::linkSettings, "packet_loss: 0.03"),
+                                      std::pair(InterventionField::probability, "probability: 0.1"),
+                                      std::pair(InterventionField::mode, "mode: noise")}) {
         if (kind.takes(field)) {
             return QString::fromLatin1(text);
         }
@@ -125,19 +126,19 @@ QString initialFaultValues(const FaultKindInfo& kind)
 
 }  // namespace
 
-const FaultKindInfo& kindOfFault(const QJsonObject& fault)
+const InterventionKindInfo& kindOfFault(const QJsonObject& fault)
 {
     const std::string name = fault.value(kFaultKindKey).toString().toStdString();
-    return faultKindInfo(findFaultKind(name).value_or(FaultKind::crash));
+    return interventionKindInfo(findInterventionKind(name).value_or(InterventionKind::crash));
 }
 
-bool hasFaultCell(const FaultKindInfo& kind, FaultColumn column)
+bool hasFaultCell(const InterventionKindInfo& kind, FaultColumn column)
 {
     switch (column) {
     case FaultColumn::workers:
-        return kind.takes(FaultField::workers) || kind.takes(FaultField::groups);
+        return kind.takes(InterventionField::workers) || kind.takes(InterventionField::groups);
     case FaultColumn::duration:
-        return kind.takes(FaultField::duration);
+        return kind.takes(InterventionField::duration);
     case FaultColumn::value:
         return !initialFaultValues(kind).isEmpty();
     default:
@@ -168,7 +169,7 @@ QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& 
     return fault;
 }
 
-QJsonObject withFaultKind(const QJsonObject& fault, const FaultKindInfo& kind)
+QJsonObject withFaultKind(const QJsonObject& fault, const InterventionKindInfo& kind)
 {
     // The cell reads like "0-3, server" or, with sides, "0-3; 4-7". Only some kinds accept the server or several sides,
     // so only the workers of the first side carry over.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 
 #include <QJsonObject>
 #include <QString>
@@ -13,13 +13,13 @@ namespace gossip::ui {
 enum class FaultColumn { time, kind, workers, duration, value };
 
 /// Treats a missing or unknown kind as a crash.
-[[nodiscard]] const FaultKindInfo& kindOfFault(const QJsonObject& fault);
-[[nodiscard]] bool hasFaultCell(const FaultKindInfo& kind, FaultColumn column);
+[[nodiscard]] const InterventionKindInfo& kindOfFault(const QJsonObject& fault);
+[[nodiscard]] bool hasFaultCell(const InterventionKindInfo& kind, FaultColumn column);
 /// Returns the text of a cell in any column but `kind`.
 [[nodiscard]] QString faultCellText(const QJsonObject& fault, FaultColumn column);
 /// Returns \p fault with the text of one cell replaced. The result may be invalid.
 [[nodiscard]] QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& text);
 /// Returns a valid fault of another kind, which keeps the time, workers and duration of \p fault where it can.
-[[nodiscard]] QJsonObject withFaultKind(const QJsonObject& fault, const FaultKindInfo& kind);
+[[nodiscard]] QJsonObject withFaultKind(const QJsonObject& fault, const InterventionKindInfo& kind);
 
 }  // namespace gossip::ui

@@ -114,7 +114,7 @@ bool FaultTable::hasError() const
 void FaultTable::showRow(int row)
 {
     const QJsonObject fault = m_faults.at(row).toObject();
-    const FaultKindInfo& kind = kindOfFault(fault);
+    const InterventionKindInfo& kind = kindOfFault(fault);
     for (const FaultColumn column :
          {FaultColumn::time, FaultColumn::workers, FaultColumn::duration, FaultColumn::value}) {
         if (m_table->item(row, int(column)) == nullptr) {
@@ -137,12 +137,12 @@ QComboBox* FaultTable::makeKindBox(int row)
 {
     QComboBox* box = new ChoiceBox(m_table);
     box->setAccessibleName(tr("Kind of fault %1").arg(row + 1));
-    for (const FaultKind kind : faultKindsByTarget()) {
-        box->addItem(engineText(std::string(faultKindInfo(kind).texts.label)), int(kind));
+    for (const InterventionKind kind : interventionKindsByTarget()) {
+        box->addItem(engineText(std::string(interventionKindInfo(kind).texts.label)), int(kind));
     }
     connect(box, &QComboBox::activated, this, [this, box, row] {
         QJsonObject fault = m_faults.at(row).toObject();
-        const FaultKindInfo& chosen = faultKindInfo(FaultKind(box->currentData().toInt()));
+        const InterventionKindInfo& chosen = interventionKindInfo(InterventionKind(box->currentData().toInt()));
         if (chosen.kind != kindOfFault(fault).kind) {
             fault = withFaultKind(fault, chosen);
         }

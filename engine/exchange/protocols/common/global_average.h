@@ -15,7 +15,7 @@ namespace gossip {
 /// model after the last average, and keeps two such models, because the workers do not finish a round at the same
 /// instant.
 ///
-/// Fault handling: the participants form a versioned Membership. A worker that restarts after a crash raises the
+/// Intervention handling: the participants form a versioned Membership. A worker that restarts after a crash raises the
 /// version, and any worker that sees a newer version restarts the average in progress. Messages also carry the sender's
 /// round and precedence (mainly the size of its group): a worker that is behind requests the sender's state, and one
 /// that is ahead sends its own. When a timeout expires, unreachable workers are excluded; they are readmitted at the

@@ -22,10 +22,10 @@ std::uint32_t maxRoundsAhead(const Topology& topology);
 /// neighborWeights(). In every numbered round, each worker sends its parameters y to its neighbors and waits for their
 /// parameters of the same round, regardless of the order in which messages arrive.
 ///
-/// Fault handling: a worker that restarts after a crash sends its parameters to its neighbors and receives theirs in
-/// reply. These substitute for all earlier rounds whose messages will never arrive. If a timeout is set, a neighbor
-/// that did not send in time is skipped until it is heard from again, and its weight goes to the worker itself; a
-/// worker that fell behind this way jumps to the others' round; and a worker whose link is busy
+/// Intervention handling: a worker that restarts after a crash sends its parameters to its neighbors and receives
+/// theirs in reply. These substitute for all earlier rounds whose messages will never arrive. If a timeout is set, a
+/// neighbor that did not send in time is skipped until it is heard from again, and its weight goes to the worker
+/// itself; a worker that fell behind this way jumps to the others' round; and a worker whose link is busy
 /// (Worker::linkIsFree()) sends nothing in that round. Rejected parameters are replaced by the worker's own.
 class NeighborRounds {
 public:

@@ -4,6 +4,7 @@
 #include "engine/core/vector_ops.h"
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 
 namespace gossip {
@@ -32,6 +33,7 @@ void WeightedInbox::recordOrigin(const Message& message)
 
 SumWeight WeightedInbox::mixInto(Worker& worker, const SumWeight& own)
 {
+    assert(m_merged.has_value());
     const SumWeight received = m_merged->weight;
     gossip::mixInto(worker.parameters(), m_merged->rawValues(), float(SumWeight::share(received, own)));
     for (const Origin& origin : m_origins) {

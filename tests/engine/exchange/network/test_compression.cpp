@@ -227,9 +227,8 @@ void TestCompression::sumWeightsStayExactAndTheMeanWithinBounds()
         rig.serial.round(nullptr);
         // A push of weight w changes Σ w·x by at most w times the rounding error of one value. The weights merged in a
         // round sum to at most 1.
-        const double rounding = double(largest) * (compression == 0   ? 0.0
-                                                   : compression == 1 ? 1.0 / 256.0
-                                                                      : 1.0 / 254.0);
+        const double relativeError = compression == 1 ? 1.0 / 256.0 : 1.0 / 254.0;
+        const double rounding = double(largest) * (compression == 0 ? 0.0 : relativeError);
         bound += double(rig.group.network().totals().sent - sentBefore) * std::min(1.0, kWorkers * heaviest) * rounding;
         QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);  // weights are not rounded
         QVERIFY2(largestGap(start, rig.totalWeighted()) <= bound, qPrintable(QString::number(bound)));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/enum_names.h"
-#include "engine/core/spec/fault_kinds.h"
+#include "engine/core/spec/intervention_kinds.h"
 #include "engine/exchange/network/event_format.h"
 
 #include <QTest>
@@ -18,9 +18,9 @@ class TestEventFormat : public QObject {
 private Q_SLOTS:
     void everyFaultKindHasItsRow()
     {
-        QCOMPARE(faultKinds().size(), enumeratorCount<FaultKind>());
-        for (const FaultKindInfo& info : faultKinds()) {
-            QCOMPARE(&faultKindInfo(info.kind), &info);
+        QCOMPARE(interventionKinds().size(), enumeratorCount<InterventionKind>());
+        for (const InterventionKindInfo& info : interventionKinds()) {
+            QCOMPARE(&interventionKindInfo(info.kind), &info);
         }
     }
 
@@ -39,12 +39,12 @@ private Q_SLOTS:
 
     void everyFaultKindIsReadBackInEveryPhase()
     {
-        for (const FaultKindInfo& info : faultKinds()) {
+        for (const InterventionKindInfo& info : interventionKinds()) {
             for (const char* suffix : {"", "-end"}) {
                 const std::string name = info.name + std::string(suffix);
                 const Event event = parseEvent(0.0, name, "1", R"({"id":3})");
-                QCOMPARE(event.kind, EventKind::fault);
-                QCOMPARE(event.fault->kind, info.kind);
+                QCOMPARE(event.kind, EventKind::intervention);
+                QCOMPARE(event.intervention->kind, info.kind);
                 QCOMPARE(eventKindName(event), name);
             }
         }
@@ -55,7 +55,8 @@ private Q_SLOTS:
         for (const std::string name : {"", "flood", "flood-end", "pc-asleep", "crash", "crash-end"}) {
             const Event event = parseEvent(0.0, name, "three", "depth=2");
             QCOMPARE(event.kind, EventKind::unknown);
-            QVERIFY(!event.fault && !event.worker);
+            QVERIFY(!event.intervention);
+            QVERIFY(!event.worker);
             QCOMPARE(eventKindName(event), name);
             QCOMPARE(event.subject + " " + event.detail, std::string("three depth=2"));
             QCOMPARE(isNodeEvent(event), name == "pc-asleep");
@@ -65,11 +66,13 @@ private Q_SLOTS:
     void theTableOfFaultKindsIsOrderedAndComplete()
     {
         int next = 0;
-        for (const FaultKindInfo& info : faultKinds()) {
+        for (const InterventionKindInfo& info : interventionKinds()) {
             QCOMPARE(int(info.kind), next++);
-            const FaultTexts& texts = info.texts;
-            QVERIFY2(*texts.label && *texts.mark && *texts.began, info.name);
-            Fault fault;
+            const InterventionTexts& texts = info.texts;
+            QVERIFY2(*texts.label, info.name);
+            QVERIFY2(*texts.mark, info.name);
+            QVERIFY2(*texts.began, info.name);
+            Intervention fault;
             fault.kind = info.kind;
             fault.factor = 2.0;
             QVERIFY2(isRecovery(fault) || (*texts.band && *texts.ended), info.name);

@@ -9,7 +9,7 @@
 namespace test_network {
 
 using namespace gossip;
-using gossip::test::activeFaultsOf;
+using gossip::test::activeInterventionsOf;
 using gossip::test::faultOf;
 
 /// At this bandwidth, a full packet with its headers takes 1 ms.
@@ -131,11 +131,11 @@ void TestNetwork::aSlowConnectionHoldsUpNoOther()
 {
     const NetworkSpec spec = linkWith(0.0, kPacketPerMsMbps);
     Network network(spec, 3, 1);
-    Fault slow = faultOf(FaultKind::link);
+    Intervention slow = faultOf(InterventionKind::link);
     slow.from = 0;
     slow.to = 2;
     slow.bandwidthMbps = kPacketPerMsMbps / 1000.0;
-    network.setActiveFaults(activeFaultsOf(spec, 3, {slow}));
+    network.setActiveInterventions(activeInterventionsOf(spec, 3, {slow}));
     const Departure trickling = network.depart(0, 2, 10 * kPacket, 0.0);
     QCOMPARE(deliveryS(network, 0, 1, 10 * kPacket, 0.0), 0.02);
     QCOMPARE(deliveryS(network, 1, 2, 10 * kPacket, 0.0), 0.01);
@@ -146,10 +146,10 @@ void TestNetwork::aSlowConnectionHoldsUpNoOther()
 void TestNetwork::aWorkersSlowLinksShareItsBandwidth()
 {
     Network network({}, 4, 1);
-    Fault slow = faultOf(FaultKind::link);
+    Intervention slow = faultOf(InterventionKind::link);
     slow.workers = {0};
     slow.bandwidthMbps = kPacketPerMsMbps;
-    network.setActiveFaults(activeFaultsOf({}, 4, {slow}));
+    network.setActiveInterventions(activeInterventionsOf({}, 4, {slow}));
     QCOMPARE(deliveryS(network, 0, 1, 10 * kPacket, 0.0), 0.01);
     QCOMPARE(deliveryS(network, 0, 2, 10 * kPacket, 0.0), 0.02);
     QCOMPARE(deliveryS(network, 1, 0, 10 * kPacket, 0.0), 0.01);
@@ -236,11 +236,12 @@ void TestNetwork::aFaultOfZeroStrengthChangesNothing()
     spec.jitterMs = 5.0;
     Network plain(spec, 2, 9);
     Network faulted(spec, 2, 9);
-    Fault silence = faultOf(FaultKind::network);
+    Intervention silence = faultOf(InterventionKind::network);
     silence.loss = 0.0;
     for (int i = 0; i < 300; ++i) {
         if (i == 100 || i == 101) {
-            faulted.setActiveFaults(activeFaultsOf(spec, 2, i == 100 ? std::vector{silence} : std::vector<Fault>()));
+            faulted.setActiveInterventions(
+                activeInterventionsOf(spec, 2, i == 100 ? std::vector{silence} : std::vector<Intervention>()));
         }
         const auto a = plain.depart(0, 1, 100, i);
         const auto b = faulted.depart(0, 1, 100, i);
@@ -252,28 +253,28 @@ void TestNetwork::aFaultOfZeroStrengthChangesNothing()
 void TestNetwork::aCutLosesOnlyWhatCrossesIt()
 {
     Network network({}, 4, 1);
-    Fault cut = faultOf(FaultKind::partition);
+    Intervention cut = faultOf(InterventionKind::partition);
     cut.groups = {{0, 1}};
-    network.setActiveFaults(activeFaultsOf({}, 4, {cut}));
+    network.setActiveInterventions(activeInterventionsOf({}, 4, {cut}));
     QVERIFY(!network.depart(0, 1, 1, 0.0).lost);
     QVERIFY(!network.depart(2, 3, 1, 0.0).lost);
     QVERIFY(network.depart(0, 2, 1, 0.0).lost);
     QVERIFY(network.depart(3, 1, 1, 0.0).lost);
-    network.setActiveFaults(activeFaultsOf({}, 4, {}));
+    network.setActiveInterventions(activeInterventionsOf({}, 4, {}));
     QVERIFY(!network.depart(0, 2, 1, 0.0).lost);
 }
 
 void TestNetwork::aLinkFaultTouchesOnlyItsLink()
 {
     Network network({}, 3, 1);
-    Fault oneWay = faultOf(FaultKind::link);
+    Intervention oneWay = faultOf(InterventionKind::link);
     oneWay.from = 0;
     oneWay.to = 1;
     oneWay.latencyMs = 1000.0;
-    Fault allOfReplica = faultOf(FaultKind::link);
+    Intervention allOfReplica = faultOf(InterventionKind::link);
     allOfReplica.workers = {2};
     allOfReplica.latencyMs = 500.0;
-    network.setActiveFaults(activeFaultsOf({}, 3, {oneWay, allOfReplica}));
+    network.setActiveInterventions(activeInterventionsOf({}, 3, {oneWay, allOfReplica}));
     QCOMPARE(network.depart(0, 1, 1, 0.0).lastByteS, 1.0);
     QCOMPARE(network.depart(1, 0, 1, 0.0).lastByteS, 0.0);
     QCOMPARE(network.depart(2, 0, 1, 0.0).lastByteS, 0.5);

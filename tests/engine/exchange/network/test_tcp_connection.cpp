@@ -133,7 +133,8 @@ private Q_SLOTS:
                         .latencyMs = latencyMs, .bandwidthMbps = bandwidthMbps, .packetLoss = packetLoss};
                     for (const double bytes : {64.0, 1e12}) {
                         const double timeS = meanTransferS(link, bytes, 0.0, 2);
-                        QVERIFY(timeS >= 0.0 && timeS < kMaxPlannedS);
+                        QVERIFY(timeS >= 0.0);
+                        QVERIFY(timeS < kMaxPlannedS);
                     }
                 }
             }

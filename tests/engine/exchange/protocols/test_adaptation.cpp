@@ -82,8 +82,11 @@ void TestAdaptation::consensusModeHoldsTheTargetDistance()
         double late = 0.0;
         for (int round = 0; round < 4000; ++round) {
             rig.serial.round(nullptr);
-            (round < 2000 ? early : late) +=
-                round >= 1000 ? relativeDistance(rig) / (round < 2000 ? 1000.0 : 2000.0) : 0.0;
+            if (round >= 2000) {
+                late += relativeDistance(rig) / 2000.0;
+            } else if (round >= 1000) {
+                early += relativeDistance(rig) / 1000.0;
+            }
         }
         return std::pair(early, late);
     };
@@ -107,7 +110,7 @@ void TestAdaptation::networkModeFillsEachWorkersLink()
         QVERIFY2(std::abs(*row.probability - 0.8 / 1.92) < 0.01, qPrintable(QString::number(*row.probability)));
     }
     // One worker's link is four times slower. That worker lowers its probability, and the others hardly change theirs.
-    Fault narrow = faultOf(FaultKind::link);
+    Intervention narrow = faultOf(InterventionKind::link);
     narrow.workers = {2};
     narrow.bandwidthMbps = 0.0005;
     rig.serial.applyCommand(narrow);
@@ -129,11 +132,11 @@ void TestAdaptation::adaptationContinuesFromCommandedValues()
     SerialRig rig(
         scenarioOf("gosgd", {{"probability", 0.1}, {"adapt", kNetwork}, {"p_max", 0.5}}, Workload::randomWalk, 5));
     QCOMPARE(rowsAfter(rig, 5)[0].probability, std::optional(0.5));
-    Fault crash = faultOf(FaultKind::crash);  // Does not affect p.
+    Intervention crash = faultOf(InterventionKind::crash);  // Does not affect p.
     crash.workers = {7};
     rig.serial.applyCommand(crash);
     QCOMPARE(rig.group.statuses()[0].probability, 0.5);
-    Fault off = faultOf(FaultKind::probability);
+    Intervention off = faultOf(InterventionKind::probability);
     off.workers = {0};
     off.forS = 10.0;
     rig.serial.applyCommand(off);

@@ -50,7 +50,7 @@ void TestByzantineWorkers::theServerRefusesACorruptPush()
     Scenario scenario = scenarioOf("easgd", {{"tau", 1.0}}, Workload::averaging, 1);
     scenario.protocol.timeoutS = 0.0;
     SerialRig rig(scenario);
-    rig.serial.applyCommand(faultOf(FaultKind::corrupt, {0}));
+    rig.serial.applyCommand(faultOf(InterventionKind::corrupt, {0}));
     for (int round = 0; round < 10; ++round) {
         rig.serial.round(nullptr);
     }

@@ -87,7 +87,8 @@ void TestFairRivals::everyCollectiveGivesTheMeanAndSurvivesFaults()
             SerialRig rig(scenario);
             const std::vector<double> before = sumOf(models(rig));
             rig.serial.round(nullptr);
-            QVERIFY(largestGap(before, sumOf(models(rig))) < 1e-4 && spread(models(rig)) == 0.0);
+            QVERIFY(largestGap(before, sumOf(models(rig))) < 1e-4);
+            QVERIFY(spread(models(rig)) == 0.0);
             scenario.protocol.timeoutS = 2.0 * (seed % 2);
             QCOMPARE(surviveRandomFaults(scenario, 200), QString());
         }
@@ -127,8 +128,8 @@ void TestFairRivals::allReduceKeepsOneModelThroughFaults()
             const bool keepsRestarting = QString(trouble).endsWith("0.002");
             const double maxDistance = keepsRestarting ? 1e-4 : 0.0;
             const double minScore = keepsRestarting ? 0.75 : 0.8;
-            QVERIFY2(end.final.metrics.consensusDistance <= maxDistance && end.score > minScore,
-                     qPrintable(collective + " " + trouble));
+            QVERIFY2(end.final.metrics.consensusDistance <= maxDistance, qPrintable(collective + " " + trouble));
+            QVERIFY2(end.score > minScore, qPrintable(collective + " " + trouble));
         }
     }
 }

@@ -235,8 +235,8 @@ void TestGosgd::weightsNeverUnderflowUnderEndlessLoss()
         ++seen;
     });
     QCOMPARE(seen, 2);
-    Fault quiet;
-    quiet.kind = FaultKind::network;
+    Intervention quiet;
+    quiet.kind = InterventionKind::network;
     quiet.loss = 0.0;
     rig.serial.applyCommand(quiet);
     for (int round = 0; round < 50; ++round) {
@@ -275,8 +275,8 @@ void TestGosgd::isolatedWorkersNeverSend()
     Scenario scenario = vectorScenario(Workload::randomWalk, kWorkers, 8, 1.0, 1);
     scenario.protocol = {.id = "isolated", .timeoutS = 1.0, .parameters = {}};
     SerialRig rig(scenario);
-    Fault crash;
-    crash.kind = FaultKind::crash;
+    Intervention crash;
+    crash.kind = InterventionKind::crash;
     crash.workers = {2};
     crash.forS = 3.0;
     for (int round = 0; round < 50; ++round) {

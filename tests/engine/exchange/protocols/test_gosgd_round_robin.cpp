@@ -154,7 +154,7 @@ void TestGosgdRoundRobin::aCommandChangesTheRateAtOnce()
 {
     SerialRig rig(scenarioOf("gosgd-rr", {{"probability", 0.25}}, Workload::averaging, 2));
     for (const double p : {0.25, 0.0, 1.0, 0.5}) {
-        Fault command = faultOf(FaultKind::probability);
+        Intervention command = faultOf(InterventionKind::probability);
         command.probability = p;
         rig.serial.applyCommand(command);
         const std::uint64_t before = rig.group.network().totals().sent;
@@ -186,7 +186,13 @@ void TestGosgdRoundRobin::pushesFollowAChangingTopology()
         {"topology.id=star", R"(topology_changes=[{"at_s": 0.305, "id": "ring"}, {"at_s": 0.605, "id": "complete"}])"});
     std::vector<std::set<int>> receivers(3);
     for (const MessageTrace& push : pushesOf(rig, 0)) {
-        receivers[push.sentS < 0.305 ? 0 : push.sentS < 0.605 ? 1 : 2].insert(push.to);
+        std::size_t phase = 2;
+        if (push.sentS < 0.305) {
+            phase = 0;
+        } else if (push.sentS < 0.605) {
+            phase = 1;
+        }
+        receivers[phase].insert(push.to);
     }
     QVERIFY(receivers == (std::vector<std::set<int>>{{1, 2, 3, 4, 5, 6, 7}, {1, 7}, {1, 2, 4}}));
 }
@@ -247,7 +253,8 @@ void TestGosgdRoundRobin::anySurvivorsAgreeAndLoseNoWeight()
             ((subset >> worker & 1) != 0 ? survivors : others).push_back(worker);
         }
         SerialRig rig(scenarioOf("gosgd-rr", {{"probability", 1.0}}, Workload::averaging, 1, kCount, 1));
-        Fault fault = isPartition ? faultOf(FaultKind::partition) : faultOf(FaultKind::crash, others);
+        Intervention fault =
+            isPartition ? faultOf(InterventionKind::partition) : faultOf(InterventionKind::crash, others);
         if (isPartition) {
             fault.groups = {others};
         }

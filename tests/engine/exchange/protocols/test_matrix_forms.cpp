@@ -220,7 +220,7 @@ void TestMatrixForms::aBarrierStallsUntilTheCrashedWorkerRejoins()
         return rig.group.stepsDone();
     };
     QCOMPARE(run(5), 40U);
-    Fault crash = faultOf(FaultKind::crash);
+    Intervention crash = faultOf(InterventionKind::crash);
     crash.workers = {2};
     rig.serial.applyCommand(crash);
     const std::uint64_t stalled = run(3);  // each of the others makes one more step and waits
@@ -228,7 +228,7 @@ void TestMatrixForms::aBarrierStallsUntilTheCrashedWorkerRejoins()
     QCOMPARE(run(30), stalled);
     QVERIFY(!rig.group.anyWorkerCanStep());
     QCOMPARE(rig.group.statuses()[0].state, WorkerState::waiting);
-    Fault rejoin = faultOf(FaultKind::rejoin);
+    Intervention rejoin = faultOf(InterventionKind::rejoin);
     rejoin.workers = {2};
     rig.serial.applyCommand(rejoin);
     QVERIFY(run(20) > stalled + 100);
@@ -241,7 +241,7 @@ void TestMatrixForms::barrierWithTimeoutContinuesAcrossAPartition()
     Scenario scenario = scenarioOf("allreduce", {}, Workload::randomWalk, 10);
     scenario.protocol.timeoutS = 2.0;
     SerialRig rig(scenario);
-    Fault cut = faultOf(FaultKind::partition);
+    Intervention cut = faultOf(InterventionKind::partition);
     cut.groups = {{0, 1, 2}, {3, 4, 5, 6, 7}};
     rig.serial.applyCommand(cut);
     for (int round = 0; round < 60; ++round) {
@@ -251,7 +251,7 @@ void TestMatrixForms::barrierWithTimeoutContinuesAcrossAPartition()
     QVERIFY(spread({apart.begin(), apart.begin() + 3}) < 1e-4);
     QVERIFY(spread({apart.begin() + 3, apart.end()}) < 1e-4);
     QVERIFY(spread(apart) > 0.1);
-    rig.serial.applyCommand(faultOf(FaultKind::heal));
+    rig.serial.applyCommand(faultOf(InterventionKind::heal));
     for (int round = 0; round < 10; ++round) {
         rig.serial.round(nullptr);
     }
@@ -278,7 +278,7 @@ void TestMatrixForms::serverHandlesOneMessageAtATime()
 void TestMatrixForms::serverMayCrash()
 {
     SerialRig rig(scenarioOf("easgd", {{"tau", 2.0}}, Workload::averaging, 11));
-    Fault crash = faultOf(FaultKind::crash);
+    Intervention crash = faultOf(InterventionKind::crash);
     crash.workers = {kServerReplica};
     crash.forS = 20.0;
     rig.serial.round(nullptr);

@@ -59,8 +59,11 @@ private Q_SLOTS:
         const std::vector<MessageHeader> read = readBack("allreduce", State{7, 3});
         QCOMPARE(read.size(), 2U);
         for (const MessageHeader& header : read) {
-            QVERIFY(header.is<State>() && header.as<State>().round == 7 && header.as<State>().phase == 3);
-            QVERIFY(!header.is<Chunk>() && header.as<Chunk>().round == 0);
+            QVERIFY(header.is<State>());
+            QVERIFY(header.as<State>().round == 7);
+            QVERIFY(header.as<State>().phase == 3);
+            QVERIFY(!header.is<Chunk>());
+            QVERIFY(header.as<Chunk>().round == 0);
         }
         QVERIFY(readBack("allreduce", {}).at(1).type() == nullptr);
     }

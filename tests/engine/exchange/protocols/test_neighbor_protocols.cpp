@@ -280,7 +280,7 @@ void TestNeighborProtocols::chocoSkipsOnlyTheLateNeighbor()
         SerialRig rig(scenario);
         for (int round = 0; round < 12; ++round) {
             if (round == 3) {
-                rig.serial.applyCommand(faultOf(FaultKind::crash, {worker}));
+                rig.serial.applyCommand(faultOf(InterventionKind::crash, {worker}));
             }
             rig.serial.round(nullptr);
         }
@@ -429,7 +429,7 @@ void TestNeighborProtocols::dPsgdAdoptsTheLargerGroupsModelAfterAPartition()
     Scenario scenario = on(qPrintable(topology), "d-psgd", {}, Workload::averaging, 8);
     scenario.protocol.timeoutS = 2.0;
     SerialRig rig(scenario);
-    Fault cut = faultOf(FaultKind::partition);
+    Intervention cut = faultOf(InterventionKind::partition);
     const std::vector<int> larger =
         largerHasWorker0 ? std::vector<int>{0, 1, 2, 3, 4} : std::vector<int>{3, 4, 5, 6, 7};
     cut.groups = {larger};
@@ -444,7 +444,7 @@ void TestNeighborProtocols::dPsgdAdoptsTheLargerGroupsModelAfterAPartition()
     }
     QVERIFY(spread(inLarger) < 1e-3);  // Each side has its own consensus.
     QVERIFY(spread(apart) > 0.1);
-    rig.serial.applyCommand(faultOf(FaultKind::heal));
+    rig.serial.applyCommand(faultOf(InterventionKind::heal));
     for (int round = 0; round < 60; ++round) {
         rig.serial.round(nullptr);
     }
@@ -478,13 +478,13 @@ void TestNeighborProtocols::barriersStallUntilTheCrashedWorkerRejoins()
             return rig.group.stepsDone();
         };
         QCOMPARE(run(before), std::uint64_t(8 * before));
-        Fault crash = faultOf(FaultKind::crash);
+        Intervention crash = faultOf(InterventionKind::crash);
         crash.workers = {2};
         rig.serial.applyCommand(crash);
         const std::uint64_t stalled = run(10);  // The stall spreads through the graph.
         QVERIFY(stalled <= std::uint64_t(8 * before + 7 * 8));
         QCOMPARE(run(30), stalled);
-        Fault rejoin = faultOf(FaultKind::rejoin);
+        Intervention rejoin = faultOf(InterventionKind::rejoin);
         rejoin.workers = {2};
         rig.serial.applyCommand(rejoin);
         QVERIFY2(run(20) > stalled + 100, qPrintable(QStringLiteral("crash after %1 rounds").arg(before)));

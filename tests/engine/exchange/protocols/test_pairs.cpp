@@ -114,9 +114,9 @@ Scenario four(const std::string& id)
     return *checkScenario(scenario);
 }
 
-Fault randomPartitionFault(RandomStream& random, int workers)
+Intervention randomPartitionFault(RandomStream& random, int workers)
 {
-    Fault cut = faultOf(FaultKind::partition);
+    Intervention cut = faultOf(InterventionKind::partition);
     cut.groups.emplace_back(1U + random.below(std::uint32_t(workers) - 1U));
     std::iota(cut.groups[0].begin(), cut.groups[0].end(), 0);
     cut.forS = 0.05 + 0.5 * random.uniform();
@@ -246,7 +246,7 @@ void TestPairs::aDeadLinkHoldsOneModel()
 {
     SimulatedRig rig(four("ad-psgd"));
     const std::vector<double> before = sumOfAll(rig);
-    Fault dead = faultOf(FaultKind::link);
+    Intervention dead = faultOf(InterventionKind::link);
     dead.from = 0;
     dead.to = 1;
     dead.loss = 1.0;
@@ -266,7 +266,7 @@ void TestPairs::noWorkerWaitsForCrashedPeers()
     for (const char* id : {"ad-psgd", "elastic-gossip"}) {
         SimulatedRig rig(four(id));
         rig.runTo(1.0);
-        rig.simulated.post({faultOf(FaultKind::crash, {1, 2})});
+        rig.simulated.post({faultOf(InterventionKind::crash, {1, 2})});
         rig.runTo(2.0);
         const std::uint64_t steps = rig.stepsOf(0);
         rig.runTo(12.0);

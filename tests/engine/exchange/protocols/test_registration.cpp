@@ -306,7 +306,8 @@ void TestRegistration::anExceptionFailsTheRunWhichCanBeResumed()
         Scripted::script = [](Worker&) { throw std::out_of_range("no such peer"); };
         QVERIFY((*runTo(80))->wait().reason.str().ends_with("no such peer"));
         QFile log(parent.filePath("run/log.jsonl"));
-        QVERIFY(log.open(QIODevice::ReadOnly) && log.readAll().contains("no such peer"));
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        QVERIFY(log.readAll().contains("no such peer"));
 
         Scripted::script = [](Worker&) {};
         QCOMPARE((*runTo(80))->wait().final.metrics.steps, 80U);

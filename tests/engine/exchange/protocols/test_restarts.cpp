@@ -87,21 +87,21 @@ struct Cluster {
     SimulatedScheduler simulated;
 };
 
-Fault timed(Fault fault, double fromS, double untilS)
+Intervention timed(Intervention fault, double fromS, double untilS)
 {
     fault.atS = fromS;
     fault.forS = untilS - fromS;
     return fault;
 }
 
-Fault crash(std::vector<int> workers, double fromS, double untilS)
+Intervention crash(std::vector<int> workers, double fromS, double untilS)
 {
-    return timed(faultOf(FaultKind::crash, std::move(workers)), fromS, untilS);
+    return timed(faultOf(InterventionKind::crash, std::move(workers)), fromS, untilS);
 }
 
-Fault partition(std::vector<int> side, double fromS, double untilS)
+Intervention partition(std::vector<int> side, double fromS, double untilS)
 {
-    Fault fault = faultOf(FaultKind::partition);
+    Intervention fault = faultOf(InterventionKind::partition);
     fault.groups = {std::move(side)};
     return timed(fault, fromS, untilS);
 }
@@ -123,7 +123,7 @@ Scenario trainingOf(const QString& id, std::uint64_t seed = 1)
 }
 
 /// Some replicas miss all of the learning. They return within one second, amid further crashes and partitions.
-std::vector<Fault> randomOutages(RandomStream& random, bool hasServer)
+std::vector<Intervention> randomOutages(RandomStream& random, bool hasServer)
 {
     constexpr double kReturnS = kLearningEndsS + 1.0;
     const auto someTime = [&random] { return kReturnS + 0.125 * random.below(8); };  // Some faults coincide.
@@ -137,7 +137,7 @@ std::vector<Fault> randomOutages(RandomStream& random, bool hasServer)
         }
         return workers;
     };
-    std::vector<Fault> faults;
+    std::vector<Intervention> faults;
     for (const int worker : someWorkers()) {
         faults.push_back(crash({worker}, 0.5, someTime()));
     }
@@ -150,7 +150,7 @@ std::vector<Fault> randomOutages(RandomStream& random, bool hasServer)
         const double crashS = someTime() - 0.5;
         faults.push_back(crash(someWorkers(), crashS, crashS + 0.75));
     }
-    std::ranges::stable_sort(faults, {}, &Fault::atS);
+    std::ranges::stable_sort(faults, {}, &Intervention::atS);
     return faults;
 }
 
@@ -189,7 +189,7 @@ void TestRestarts::noProtocolLosesTrainingToARestart()
             scenario.topology.id = kTopologies[seed % kTopologies.size()];
         }
         RandomStream random(seed, RandomPurpose::link, 1000);
-        scenario.faults = randomOutages(random, info.hasServer);
+        scenario.interventions = randomOutages(random, info.hasServer);
         Cluster cluster(scenario);
         cluster.runTo(kLearningEndsS + 6.0);
         const double lowest = cluster.lowestLevel();
@@ -203,7 +203,7 @@ void TestRestarts::lostRequestsAreRepeated()
         Scenario scenario = trainingOf("gosgd", seed);
         scenario.topology.id = "ring";
         scenario.network.loss = 0.7;
-        scenario.faults = {crash({0}, 0.5, 22.0)};
+        scenario.interventions = {crash({0}, 0.5, 22.0)};
         Cluster cluster(scenario);
         cluster.runTo(30.0);
         QVERIFY(cluster.lowestLevel() > kTrained);
@@ -213,13 +213,13 @@ void TestRestarts::lostRequestsAreRepeated()
 void TestRestarts::aLinkInOneDirectionCarriesNoStaleWeight()
 {
     Scenario scenario = trainingOf("gosgd");
-    scenario.faults = {crash({0}, 0.5, 22.0)};
+    scenario.interventions = {crash({0}, 0.5, 22.0)};
     for (int peer = 1; peer < kWorkers; ++peer) {
-        Fault deaf = timed(faultOf(FaultKind::link), 21.5, 26.0);
+        Intervention deaf = timed(faultOf(InterventionKind::link), 21.5, 26.0);
         deaf.from = peer;
         deaf.to = 0;
         deaf.loss = 1.0;
-        scenario.faults.push_back(deaf);
+        scenario.interventions.push_back(deaf);
     }
     Cluster cluster(scenario);
     cluster.runTo(27.0);
@@ -229,7 +229,7 @@ void TestRestarts::aLinkInOneDirectionCarriesNoStaleWeight()
 void TestRestarts::aWorkerThatIsCutOffTrainsOnItsOwn()
 {
     Scenario scenario = trainingOf("gosgd");
-    scenario.faults = {partition({0}, 0.25, 50.0), crash({0}, 0.5, 10.0)};
+    scenario.interventions = {partition({0}, 0.25, 50.0), crash({0}, 0.5, 10.0)};
     Cluster cluster(scenario);
     cluster.runTo(20.0);
     QVERIFY(cluster.levelOf(0) > kTrained);
@@ -238,7 +238,7 @@ void TestRestarts::aWorkerThatIsCutOffTrainsOnItsOwn()
 void TestRestarts::aCheckpointKnowsWhichWorkersAreBehind()
 {
     Scenario scenario = trainingOf("gosgd");
-    scenario.faults = {crash({0}, 0.5, 22.0), partition({0}, 21.5, 22.5)};
+    scenario.interventions = {crash({0}, 0.5, 22.0), partition({0}, 21.5, 22.5)};
     Cluster whole(scenario);
     whole.runTo(22.25);
     const std::string bytes = toBytes(whole.simulated);

@@ -125,17 +125,17 @@ void disturb(Scenario& scenario, RandomStream& random)
     scenario.network.bandwidthMbps = random.below(2) == 0 ? 0.0 : 0.2 * random.uniform() + 0.05;
     scenario.workers.stepJitter = random.uniform();
     for (int i = 0; i < 6; ++i) {
-        Fault fault;
+        Intervention fault;
         fault.atS = random.uniform();
         fault.forS = 0.5 * random.uniform();
-        fault.kind = random.below(4) == 0 ? FaultKind::partition : FaultKind::link;
-        if (fault.kind == FaultKind::partition) {
+        fault.kind = random.below(4) == 0 ? InterventionKind::partition : InterventionKind::link;
+        if (fault.kind == InterventionKind::partition) {
             fault.groups = {{0, 1}};
         } else {
             fault.workers = {int(random.below(std::uint32_t(scenario.workers.count)))};
             fault.loss = 1.0;
         }
-        scenario.faults.push_back(fault);
+        scenario.interventions.push_back(fault);
     }
 }
 

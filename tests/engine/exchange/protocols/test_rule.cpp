@@ -125,7 +125,8 @@ void TestRule::theBundledGoSgdMatchesTheBuiltInProtocol()
         for (int round = 0; round < 60; ++round) {
             for (SerialRig* rig : {&builtIn, &rule}) {
                 if (round == 10 || round == 20) {
-                    rig->serial.applyCommand(faultOf(round == 10 ? FaultKind::crash : FaultKind::rejoin, {2}));
+                    rig->serial.applyCommand(
+                        faultOf(round == 10 ? InterventionKind::crash : InterventionKind::rejoin, {2}));
                 }
                 rig->serial.round(nullptr);
             }
@@ -143,7 +144,8 @@ void TestRule::everyExampleSurvivesFaultsAndHasTheSameCodeInJapanese()
 {
     const auto codeOf = [](const std::string& text) { return QString::fromStdString(rule::codeOf(text)).simplified(); };
     for (const RuleExample& example : ruleExamples()) {
-        QVERIFY2(!checkRule(example.text) && !checkRule(example.japaneseText), example.id.c_str());
+        QVERIFY2(!checkRule(example.text), example.id.c_str());
+        QVERIFY2(!checkRule(example.japaneseText), example.id.c_str());
         QCOMPARE(codeOf(example.japaneseText), codeOf(example.text));
         const Scenario scenario = withRule(vectorScenario(Workload::averaging, kWorkers, 8, 0.3, 2), example.text);
         QCOMPARE(surviveRandomFaults(scenario, 200), QString());
@@ -157,9 +159,9 @@ void TestRule::theBundledScenariosGiveARuleTheSettingsOfGoSgd()
         const std::string json = contentOf(file.filePath().toStdString()).toStdString();
         const Scenario rule = scenarioFrom(json, {"protocol.id=rule"});
         const Scenario gosgd = scenarioFrom(json, {"protocol.id=gosgd"});
-        QVERIFY2(initialExchangeProbability(rule.protocol) == initialExchangeProbability(gosgd.protocol) &&
-                     rule.training.learningRate == gosgd.training.learningRate,
+        QVERIFY2(initialExchangeProbability(rule.protocol) == initialExchangeProbability(gosgd.protocol),
                  qPrintable(file.fileName()));
+        QVERIFY2(rule.training.learningRate == gosgd.training.learningRate, qPrintable(file.fileName()));
     }
 }
 
@@ -193,8 +195,8 @@ void TestRule::aCrashResetsTheVariables()
     SerialRig rig(smallRule("n = 0 function on_start() print(id, n, old) end function after_step() n = n + 1 end "
                             "old = false function before_step() old = true end"));
     rig.serial.round(nullptr);
-    rig.serial.applyCommand(faultOf(FaultKind::crash, {1}));
-    rig.serial.applyCommand(faultOf(FaultKind::rejoin, {1}));
+    rig.serial.applyCommand(faultOf(InterventionKind::crash, {1}));
+    rig.serial.applyCommand(faultOf(InterventionKind::rejoin, {1}));
     for (int round = 0; round < 5; ++round) {
         rig.serial.round(nullptr);
     }
@@ -394,7 +396,8 @@ void TestRule::aDamagedCheckpointIsRefusedOrHarmless()
             QCOMPARE(failure.error.kind, FailureKind::rule);
         }
     }
-    QVERIFY(refused > 0 && refused < int(saved.size()) - 100);
+    QVERIFY(refused > 0);
+    QVERIFY(refused < int(saved.size()) - 100);
 }
 
 void TestRule::threadsChangeNeitherResultsNorErrors()
@@ -419,7 +422,8 @@ void TestRule::aFailureLeavesASummaryWithItsLine()
                 startRun(withRule(scenarioFrom(kTraining, {clock}), script), {.folder = folder})->wait();
             QVERIFY2(summary.reason.str().starts_with("Line 2 of the rule: “nothing”"), summary.reason.str().c_str());
             const Result<RunFiles> files = readRunFolder(folder);
-            QVERIFY(files && files->summary);
+            QVERIFY(files);
+            QVERIFY(files->summary);
             QCOMPARE(files->summary->failure, FailureKind::rule);
             QCOMPARE(files->summary->ruleLine, 2);
             QCOMPARE(files->scenario.protocol.script, script);
@@ -445,7 +449,8 @@ void TestRule::neitherSenderNorReceiverAcceptsARuleForSeveralPcs()
 {
     const Scenario scenario = vectorScenario(Workload::averaging, 2, 4, 1.0, 1);
     const Result<Scenario> refused = makeDistributedScenario(withRule(scenario, "n = 1"), {"a", "b"});
-    QVERIFY(!refused && refused.error().str().find("another person's PC") != std::string::npos);
+    QVERIFY(!refused);
+    QVERIFY(refused.error().str().find("another person's PC") != std::string::npos);
 
     Scenario shared = *makeDistributedScenario(scenario, {"a", "b"});
     QVERIFY(remote::CommandLog::create(1, {.scenario = toJson(shared)}));

@@ -23,9 +23,9 @@ Scenario onFastLinks(const std::string& protocol, const std::map<std::string, do
     return scenario;
 }
 
-Fault networkFault(double atS, double forS)
+Intervention networkFault(double atS, double forS)
 {
-    Fault fault = faultOf(FaultKind::network);
+    Intervention fault = faultOf(InterventionKind::network);
     fault.atS = atS;
     fault.forS = forS;
     return fault;
@@ -50,11 +50,11 @@ private Q_SLOTS:
         Scenario scenario = onFastLinks("gosgd", {{"probability", 0.5}}, 5);
         SimulatedRig healthy(scenario);
         healthy.runTo(10.0);
-        Fault slow = faultOf(FaultKind::link);
+        Intervention slow = faultOf(InterventionKind::link);
         slow.from = 0;
         slow.to = 4;
         slow.bandwidthMbps = 0.02;
-        scenario.faults = {slow};
+        scenario.interventions = {slow};
         SimulatedRig faulty(scenario);
         faulty.runTo(10.0);
         QVERIFY(deliveredOn(healthy, 0, 4) > 100);
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QFETCH(const QString, protocol);
         QFETCH(const bool, losesPackets);
         Scenario scenario = onFastLinks(protocol.toStdString(), {}, 4);
-        Fault fault = networkFault(0.0, 5.0);
+        Intervention fault = networkFault(0.0, 5.0);
         if (losesPackets) {
             fault.packetLoss = 0.9;
         } else {
@@ -89,7 +89,7 @@ private Q_SLOTS:
         SimulatedRig healthy(scenario);
         healthy.runTo(4.0);
         const std::uint64_t usual = healthy.group.network().totals().delivered;
-        scenario.faults = {fault};
+        scenario.interventions = {fault};
         SimulatedRig rig(scenario);
         rig.runTo(5.0);
         const std::uint64_t duringFault = rig.group.network().totals().delivered;
@@ -104,9 +104,9 @@ private Q_SLOTS:
         scenario.network.latencyMs = 0.0;
         scenario.network.bandwidthMbps = 1514 * 8e-3;  // This carries 1,000 packets a second.
         scenario.network.modelMb = 100'000 * 1448e-6;
-        Fault half = networkFault(60.0, 1000.0);
+        Intervention half = networkFault(60.0, 1000.0);
         half.bandwidthMbps = scenario.network.bandwidthMbps / 2.0;
-        scenario.faults = {half};
+        scenario.interventions = {half};
         // Of the 100 s that the first average would take, the last 40 take twice as long.
         SimulatedRig rig(scenario);
         rig.runTo(139.0);

@@ -144,7 +144,8 @@ private Q_SLOTS:
             }
             if (const std::optional<SparseVector> sparse = decodeSparse(damaged, kDimension)) {
                 QVERIFY(std::ranges::adjacent_find(sparse->positions, std::greater_equal()) == sparse->positions.end());
-                QVERIFY(sparse->positions.back() < kDimension && allFinite(sparse->values));
+                QVERIFY(sparse->positions.back() < kDimension);
+                QVERIFY(allFinite(sparse->values));
             }
         }
     }
@@ -254,7 +255,9 @@ private Q_SLOTS:
             const remote::MessageBody body = codec.encodeBody(sent);
             QCOMPARE(body->size(), sent.payloadBytes);
             const std::optional<RoutedMessage> received = codec.decodeMessage(header, body, rig.group.arrays());
-            QVERIFY(received && *received->code == *sent.code && rig.group.isValidMessage(*received));
+            QVERIFY(received);
+            QVERIFY(*received->code == *sent.code);
+            QVERIFY(rig.group.isValidMessage(*received));
             QVERIFY(!codec.decodeMessage(header, nullptr, rig.group.arrays()));
             const auto longer = std::make_shared<const std::string>(*body + "x");
             QVERIFY(!rig.group.isValidMessage(*codec.decodeMessage(header, longer, rig.group.arrays())));

@@ -107,7 +107,8 @@ void TestUpdateGossip::withoutLossItSendsOnlyUpdatesAndNeverWaits()
         const Summary end = runOnDigits(kDecaying + "network.jitter_ms=10 " + seed);
         QCOMPARE(end.final.metrics.messagesSent, 3 * end.final.metrics.steps);
         // The updates under way remain. Workers that train alone score 0.29, at a distance of 1.
-        QVERIFY(end.score > 0.8 && end.final.metrics.relativeConsensusDistance < 0.01);
+        QVERIFY(end.score > 0.8);
+        QVERIFY(end.final.metrics.relativeConsensusDistance < 0.01);
         QCOMPARE(std::ranges::max(end.final.workers, {}, &WorkerRow::waitedS).waitedS, 0.0);
     }
 }
@@ -120,7 +121,8 @@ void TestUpdateGossip::missedUpdatesAreRepaired()
         const Summary end = runOnDigits(settings);
         const double unrepaired =
             *runOnDigits(settings + " protocol.push_period=1000000").final.metrics.consensusDistance;
-        QVERIFY2(end.score > 0.8 && end.final.metrics.consensusDistance < 0.1 * unrepaired, qPrintable(fault));
+        QVERIFY2(end.score > 0.8, qPrintable(fault));
+        QVERIFY2(end.final.metrics.consensusDistance < 0.1 * unrepaired, qPrintable(fault));
     }
 }
 
@@ -138,7 +140,8 @@ void TestUpdateGossip::theRepairEndsAfterEveryKindOfFault()
         for (const MessageTrace& sent : rig.sent()) {
             lastPushS = updates.emplace(sent.sentS, sent.from, sent.to).second ? lastPushS : sent.sentS;
         }
-        QVERIFY2(lastPushS < 6.0 && (lastPushS > 0.0) == (fault.find("for_s") != std::string::npos), fault.c_str());
+        QVERIFY2(lastPushS < 6.0, fault.c_str());
+        QVERIFY2((lastPushS > 0.0) == (fault.find("for_s") != std::string::npos), fault.c_str());
     }
 }
 

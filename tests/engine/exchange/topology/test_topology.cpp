@@ -285,7 +285,8 @@ void TestTopology::pushGapsMatchTheSecondMoments()
         {"torus", 0.170510199808},    {"exponential", 0.193510688248}, {"one-peer-exponential", 0.193510688248}};
     for (const auto& [id, gap] : gaps) {
         const SpectralGap found = *pushSpectralGap(graph(id, 16));
-        QVERIFY2(found.converged && std::abs(found.gap - gap) < 1e-7, id);
+        QVERIFY2(found.converged, id);
+        QVERIFY2(std::abs(found.gap - gap) < 1e-7, id);
     }
     TopologySpec directed = spec("edges");
     directed.edges = {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}};

@@ -143,7 +143,13 @@ void TestTopologyRuns::theTopologyChangesOverTime()
     const DriftingRig rig({"protocol.probability=1", "topology.id=ring", changes});
     std::array<std::set<std::pair<int, int>>, 3> used;
     for (const MessageTrace& m : rig.sent()) {
-        used[m.sentS < 0.305 ? 0 : m.sentS < 0.605 ? 1 : 2].insert(std::minmax(m.from, m.to));
+        std::size_t phase = 2;
+        if (m.sentS < 0.305) {
+            phase = 0;
+        } else if (m.sentS < 0.605) {
+            phase = 1;
+        }
+        used[phase].insert(std::minmax(m.from, m.to));
     }
     QVERIFY(used[0].size() == 8);
     QVERIFY(used[1].size() == 7);
@@ -157,10 +163,10 @@ void TestTopologyRuns::islandsFollowTheLinks()
 {
     SerialRig ring(scenarioOnTopology("ring"));
     QCOMPARE(ring.group.islands().size(), std::size_t(1));
-    ring.serial.applyCommand(faultOf(FaultKind::crash, {0, 3}));
+    ring.serial.applyCommand(faultOf(InterventionKind::crash, {0, 3}));
     QCOMPARE(ring.group.islands(), (std::vector<std::vector<int>>{{1, 2}, {4, 5}}));
     SerialRig star(scenarioOnTopology("star"));
-    star.serial.applyCommand(faultOf(FaultKind::crash, {0}));
+    star.serial.applyCommand(faultOf(InterventionKind::crash, {0}));
     QCOMPARE(star.group.islands().size(), std::size_t(kReplicas - 1));
 }
 
@@ -169,17 +175,17 @@ void TestTopologyRuns::islandsRespectOneWayLinks()
     // A directed cycle with one bidirectional pair. Without worker 3, only that pair is still strongly connected.
     SerialRig rig(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
     QCOMPARE(rig.group.islands().size(), std::size_t(1));
-    rig.serial.applyCommand(faultOf(FaultKind::crash, {3}));
+    rig.serial.applyCommand(faultOf(InterventionKind::crash, {3}));
     QCOMPARE(rig.group.islands(), (std::vector<std::vector<int>>{{0, 1}, {2}, {4}, {5}}));
 }
 
 void TestTopologyRuns::rejoiningWorkersAskTheirInNeighbors()
 {
     SerialRig rig(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}}));
-    rig.serial.applyCommand(faultOf(FaultKind::crash, {2}));
+    rig.serial.applyCommand(faultOf(InterventionKind::crash, {2}));
     rig.serial.round(nullptr);
     rig.listener.traces.clear();
-    rig.serial.applyCommand(faultOf(FaultKind::rejoin, {2}));
+    rig.serial.applyCommand(faultOf(InterventionKind::rejoin, {2}));
     for (int round = 0; round < 5; ++round) {
         rig.serial.round(nullptr);
     }
@@ -296,7 +302,7 @@ void TestTopologyRuns::aRateIsPredictedOnlyWhereTheTheoryApplies()
     other.network.loss = 0.1;
     QVERIFY(!predicted(other));
     other = scenarioOnTopology("ring");
-    other.faults = {faultOf(FaultKind::crash, {0})};
+    other.interventions = {faultOf(InterventionKind::crash, {0})};
     QVERIFY(!predicted(other));
     other = scenarioOnTopology("ring");
     other.protocol = {"isolated", other.protocol.timeoutS, {}};

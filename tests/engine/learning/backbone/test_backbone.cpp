@@ -152,8 +152,10 @@ private Q_SLOTS:
     {
         Backbone truncated = *m_backbone;
         truncated.parameters.pop_back();
-        QVERIFY(m_backbone->isConsistent() && !truncated.isConsistent());
-        QVERIFY(!checkBackboneImages({2, 32, 32}) && !checkBackboneImages({3, 600, 600}));
+        QVERIFY(m_backbone->isConsistent());
+        QVERIFY(!truncated.isConsistent());
+        QVERIFY(!checkBackboneImages({2, 32, 32}));
+        QVERIFY(!checkBackboneImages({3, 600, 600}));
     }
 
     void featuresAreComputedOnce()

@@ -122,7 +122,8 @@ void TestPretrained::aDownloadIsInstalled()
     QVERIFY(std::all_of(shares.begin(), shares.end(), [](double share) { return share >= 0.0 && share <= 1.0; }));
     QCOMPARE(shares.back(), 1.0);
     QCOMPARE(installedPath(m_small), file().toStdString());
-    QVERIFY(contentOf(file()) == ModelServer::smallWeights() && isInstalledIntact(m_small));
+    QVERIFY(contentOf(file()) == ModelServer::smallWeights());
+    QVERIFY(isInstalledIntact(m_small));
     QCOMPARE(installedFiles(), QStringList{"small.safetensors"});
 }
 
@@ -208,8 +209,8 @@ void TestPretrained::anHttpsProxyIsExplained()
     for (const QByteArray login : {"", "user:wrong@"}) {
         qputenv("HTTPS_PROXY", "http://" + login + m_server.address());
         const QString message = download();
-        QVERIFY2(message.contains("requires a valid user name and password") && !message.contains("wrong"),
-                 qPrintable(message));
+        QVERIFY2(message.contains("requires a valid user name and password"), qPrintable(message));
+        QVERIFY2(!message.contains("wrong"), qPrintable(message));
     }
     qputenv("HTTPS_PROXY", "http://user:secret@" + m_server.address());
     QCOMPARE(download(), "");
@@ -235,7 +236,8 @@ void TestPretrained::passwordsAreNeverShown()
         qputenv("HF_ENDPOINT", m_server.endpoint("good"));
         qputenv(variable, address);
         const QString message = download();
-        QVERIFY2(message.contains("127.0.0.1:1") && !message.contains("secret"), qPrintable(message));
+        QVERIFY2(message.contains("127.0.0.1:1"), qPrintable(message));
+        QVERIFY2(!message.contains("secret"), qPrintable(message));
         QVERIFY(downloadUrl(m_small).find("secret") == std::string::npos);
     }
 }
@@ -254,7 +256,8 @@ void TestPretrained::certificatesAreVerified()
     QFETCH(QString, path);
     qputenv("HF_ENDPOINT", "https://" + m_secureServer->address() + "/good");
     const QString message = download();
-    QVERIFY2(message.contains("could not be verified") && message.contains("SSL_CERT_FILE"), qPrintable(message));
+    QVERIFY2(message.contains("could not be verified"), qPrintable(message));
+    QVERIFY2(message.contains("SSL_CERT_FILE"), qPrintable(message));
     qputenv(QTest::currentDataTag(), m_keys.filePath(path).toUtf8());
     QCOMPARE(download(), "");
     qputenv("REQUESTS_CA_BUNDLE", m_keys.filePath("nowhere").toUtf8());
@@ -267,7 +270,8 @@ void TestPretrained::onlyTheRightFileIsInstalled()
     for (const QString& wrong :
          {m_folder->filePath("longer"), m_folder->filePath("nowhere"), m_folder->path(), QString("/dev/zero")}) {
         const Result<void> refused = installBackbone(m_small, wrong.toStdString());
-        QVERIFY(!refused && refused.error().str().starts_with(wrong.toStdString()));
+        QVERIFY(!refused);
+        QVERIFY(refused.error().str().starts_with(wrong.toStdString()));
         QCOMPARE(installedPath(m_small), "");
     }
     QVERIFY(!isInstalledIntact(m_small));

@@ -285,7 +285,12 @@ void TestBatches::columnsOfATableAreScaledLikeTheNaiveOnes()
         }
         for (std::size_t row = 0; row < kRows; ++row) {
             const double value = double(table.values[(kRows - 1 - row) * 4 + column]);
-            const double expected = column == 3 ? 0.0 : column == 2 ? value : (value - mean) / std::sqrt(squares);
+            double expected = 0.0;
+            if (column == 2) {
+                expected = value;
+            } else if (column != 3) {
+                expected = (value - mean) / std::sqrt(squares);
+            }
             QVERIFY(std::abs(double(out[row * 4 + column]) - expected) < (column == 1 ? 0.02 : 1e-5));
         }
     }

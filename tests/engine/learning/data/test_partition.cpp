@@ -71,8 +71,9 @@ Dataset threeOrigins(const std::vector<std::uint16_t>& labels)
     dataset.classNames.assign(kClasses, "class");
     dataset.groupNames = {"工場", "Kyoto", "Osaka"};
     dataset.train.labels = labels;
+    const std::vector<std::uint16_t> origins{1, 1, 1, 1, 0, 0, 2};
     for (std::size_t i = 0; i < labels.size(); ++i) {
-        dataset.train.groups.push_back(std::uint16_t(i % 7 < 4 ? 1 : i % 7 < 6 ? 0 : 2));
+        dataset.train.groups.push_back(origins[i % origins.size()]);
     }
     return dataset;
 }

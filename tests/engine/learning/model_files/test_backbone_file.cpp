@@ -63,12 +63,13 @@ private Q_SLOTS:
         QVERIFY(std::filesystem::remove(path("net.safetensors")));
         QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx")));
         const Result<TrainedModel> back = fromOnnx(contentOf(path("model.onnx")), "model.onnx");
-        QVERIFY(back &&
-                back->patches()->backbone->positions(kImages) == m_model.patches()->backbone->positions(kImages));
+        QVERIFY(back);
+        QVERIFY(back->patches()->backbone->positions(kImages) == m_model.patches()->backbone->positions(kImages));
         QCOMPARE(back->patches()->backbone->checksum, m_model.patches()->backbone->checksum);
 
         const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
-        QVERIFY(model->shape() == kImages && !model->isTabular());
+        QVERIFY(model->shape() == kImages);
+        QVERIFY(!model->isTabular());
         const LabeledSamples images = test::randomImages(kImages, 3);
         for (std::size_t i = 0; i < images.count(); ++i) {
             const auto logits = test::logitsOf(m_model, std::span(images.pixels).subspan(i * kImages.size()));
@@ -114,7 +115,8 @@ private Q_SLOTS:
     {
         QVERIFY(ModelFile::convert(path("model.onnx"), path("head.safetensors")));
         const auto stored = nn::parseSafetensors(contentOf(path("head.safetensors")), "head");
-        QVERIFY(stored && stored->tensors.size() == 2);
+        QVERIFY(stored);
+        QVERIFY(stored->tensors.size() == 2);
         QVERIFY(nlohmann::json::parse(stored->metadata.at("backbone")) ==
                 nlohmann::json({{"name", "net.safetensors"}, {"checksum", m_model.patches()->backbone->checksum}}));
     }
@@ -124,7 +126,8 @@ private Q_SLOTS:
         m_model.patches()->backboneSource = path("net.safetensors");
         QVERIFY(writeModel(m_model, path("head.onnx")));
         QVERIFY(10 * contentOf(path("head.onnx")).size() < contentOf(path("model.onnx")).size());
-        QVERIFY(!std::filesystem::exists(path("head.onnx.json")) && !std::filesystem::exists(path("head.onnx.py")));
+        QVERIFY(!std::filesystem::exists(path("head.onnx.json")));
+        QVERIFY(!std::filesystem::exists(path("head.onnx.py")));
         QCOMPARE(refusalOf(path("head.onnx")), QString());
         QVERIFY(ModelFile::convert(path("head.onnx"), path("whole.onnx")));
         QVERIFY(contentOf(path("whole.onnx")) == contentOf(path("model.onnx")));

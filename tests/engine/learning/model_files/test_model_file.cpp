@@ -269,7 +269,8 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(bool(writeModel(model, file())));
     nlohmann::json json = description();
     QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
-    QVERIFY(json["good_class"] == "good" && json["score_threshold"] == 0.1);
+    QVERIFY(json["good_class"] == "good");
+    QVERIFY(json["score_threshold"] == 0.1);
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"images","shape":["N",2,9,6],"type":"float32"})"));
     QCOMPARE(json["outputs"].dump(), std::string(R"(["probabilities"])"));
     QVERIFY(json["preprocessing"]["fit"] == "cut");
@@ -280,14 +281,17 @@ void TestModelFile::theDescriptionStatesTheContract()
     QCOMPARE(contentOf(file() + ".py"), script);
 
     QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"きず", 0.75})));
-    QVERIFY(description()["good_class"] == "きず" && description()["score_threshold"] == 0.75);
+    QVERIFY(description()["good_class"] == "きず");
+    QVERIFY(description()["score_threshold"] == 0.75);
     QVERIFY(std::abs(description()["threshold"].get<double>() - 0.679179) < 1e-6);
 
     model.classNames[0] = "\xFF";
     model.preprocessing = std::string(100000, '[') + std::string(100000, ']');
     QVERIFY(bool(writeModel(model, file())));
     json = description();
-    QVERIFY(json.at("good_class").is_null() && json.at("threshold").is_null() && json.at("preprocessing").is_null());
+    QVERIFY(json.at("good_class").is_null());
+    QVERIFY(json.at("threshold").is_null());
+    QVERIFY(json.at("preprocessing").is_null());
 }
 
 void TestModelFile::onlyValidSettingsOfEightBitImagesEnterTheGraph()

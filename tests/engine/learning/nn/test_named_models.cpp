@@ -238,7 +238,8 @@ void TestNamedModels::smallImagesNameTheModel()
     const auto resolved = resolveModel({"lenet5", {}}, {1, 8, 8}, 10);
     QVERIFY(!resolved);
     QVERIFY(resolved.error().str().starts_with("The model lenet5 needs larger images than 8 × 8"));
-    QVERIFY(resolveModel({"mlp", {}}, {1, 8, 8}, 10) && resolveModel({"compact-cnn", {}}, {1, 8, 8}, 10));
+    QVERIFY(resolveModel({"mlp", {}}, {1, 8, 8}, 10));
+    QVERIFY(resolveModel({"compact-cnn", {}}, {1, 8, 8}, 10));
 }
 
 void TestNamedModels::versionsNameEveryLibrary()

@@ -122,7 +122,8 @@ private Q_SLOTS:
     {
         const auto stored =
             nn::parseSafetensors(safetensorsFile(R"({"a":)" + entry("F8_E4M3", "[1]", "[0,1]") + "}", "x"), "w");
-        QVERIFY(!stored && stored.error().str().starts_with("w: the tensor a has the unsupported type F8_E4M3."));
+        QVERIFY(!stored);
+        QVERIFY(stored.error().str().starts_with("w: the tensor a has the unsupported type F8_E4M3."));
     }
 
     void findsLayersByIndexWithOrWithoutFlatten()

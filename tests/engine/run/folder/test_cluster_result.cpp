@@ -78,7 +78,8 @@ private Q_SLOTS:
         }
         for (const ClusterResult& result : {threeSites(), largest}) {
             const Result<ClusterResult> back = parseClusterResult(jsonOf(result));
-            QVERIFY(back && *back == result);
+            QVERIFY(back);
+            QVERIFY(*back == result);
         }
     }
 
@@ -138,7 +139,8 @@ private Q_SLOTS:
         ClusterResult result = threeSites();
         result.isOfSeparateModels = true;
         const report::Blocks blocks = report::sitesResult(result);
-        QVERIFY(sentencesOf(blocks, ParagraphKind::alert).empty() && result.missingSites().empty());
+        QVERIFY(sentencesOf(blocks, ParagraphKind::alert).empty());
+        QVERIFY(result.missingSites().empty());
         QVERIFY(joined(sentencesOf(blocks, ParagraphKind::plain)).contains("Each site tested its own model."));
     }
 
@@ -157,7 +159,8 @@ private Q_SLOTS:
         const auto sheet = [&book](const std::string& number) {
             return QString::fromStdString(test::zipMember(book, "xl/worksheets/sheet" + number + ".xml"));
         };
-        QVERIFY(sheet("1").contains("Partial model") && sheet("1").contains("30 / 40"));
+        QVERIFY(sheet("1").contains("Partial model"));
+        QVERIFY(sheet("1").contains("30 / 40"));
         QVERIFY(joined(*exportFolder(folder, dir.filePath("m.onnx").toStdString())).startsWith("Partial model"));
 
         writeTestFile(folder + "/sites.json", "{");

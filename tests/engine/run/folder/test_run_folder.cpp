@@ -299,7 +299,9 @@ void TestRunFolder::nothingIsWrittenAfterAnotherProcessHasTakenOver()
     const auto folder = create();
     QVERIFY(folder);
     QFile other(file("metrics.csv"));
-    QVERIFY(other.open(QIODevice::Append) && other.write("a row of another process\n") > 0 && other.flush());
+    QVERIFY(other.open(QIODevice::Append));
+    QVERIFY(other.write("a row of another process\n") > 0);
+    QVERIFY(other.flush());
     const QByteArray log = content("log.jsonl");
     QVERIFY(!folder->writeFile("model.onnx", "bytes"));
     QVERIFY(!folder->append(Event{}));
@@ -407,7 +409,8 @@ void TestRunFolder::resumingTruncatesTheLedger()
     folder->reset();
 
     const auto reopened = RunFolder::reopen(path, LogLevel::off);
-    QVERIFY(reopened && (*reopened)->resume(marks, gossip::ScenarioDocument(scenario)));
+    QVERIFY(reopened);
+    QVERIFY((*reopened)->resume(marks, gossip::ScenarioDocument(scenario)));
     QCOMPARE(content("ledger.csv"), ledger);
 }
 

@@ -70,12 +70,12 @@ bool same(const std::optional<T>& a, const std::optional<T>& b)
     return a.has_value() == b.has_value() && (!a || *a == *b || (std::isnan(double(*a)) && std::isnan(double(*b))));
 }
 
-bool sameFault(const Fault& a, const Fault& b)
+bool sameFault(const Intervention& a, const Intervention& b)
 {
     return a.kind == b.kind && a.atS == b.atS && same(a.forS, b.forS) && a.workers == b.workers && a.from == b.from &&
            a.to == b.to && a.groups == b.groups && a.factor == b.factor && same(a.latencyMs, b.latencyMs) &&
            same(a.jitterMs, b.jitterMs) && same(a.bandwidthMbps, b.bandwidthMbps) && same(a.loss, b.loss) &&
-           a.probability == b.probability && (a.kind != FaultKind::corrupt || a.mode == b.mode);
+           a.probability == b.probability && (a.kind != InterventionKind::corrupt || a.mode == b.mode);
 }
 
 }  // namespace
@@ -157,7 +157,8 @@ void TestRunReader::aFolderWithOtherColumnsIsRefused()
     QByteArray metrics = contentOf(observedRun.folder + "/metrics.csv");
     observedRun.write("metrics.csv", metrics.replace(",repeats_scores,", ","));
     const auto read = readRunFolder(observedRun.folder);
-    QVERIFY(!read && read.error().str().find("has no valid metrics.csv") != std::string::npos);
+    QVERIFY(!read);
+    QVERIFY(read.error().str().find("has no valid metrics.csv") != std::string::npos);
 }
 
 void TestRunReader::theServerHasOneName()
@@ -184,7 +185,8 @@ void TestRunReader::aFolderOfVersion3HasNoPayload()
 {
     const ObservedRun observedRun(scenarioWithFaults());
     const MetricsRow& end = observedRun.summary.final.metrics;
-    QVERIFY(end.payloadBytes > 0.0 && end.payloadBytes < double(end.bytesSent));
+    QVERIFY(end.payloadBytes > 0.0);
+    QVERIFY(end.payloadBytes < double(end.bytesSent));
     QCOMPARE(readRunFolder(observedRun.folder)->records.back().metrics.payloadBytes, end.payloadBytes);
     const std::map<std::string, int> addedColumns{{"metrics.csv", 4}, {"exchanges.csv", 1}, {"workers.csv", 1}};
     for (const auto& [table, count] : addedColumns) {
@@ -196,7 +198,10 @@ void TestRunReader::aFolderOfVersion3HasNoPayload()
                       contentOf(observedRun.folder + "/summary.json").replace("payload_bytes", "unknown"));
 
     const auto read = readRunFolder(observedRun.folder);
-    QVERIFY(read && read->readWarnings.empty() && read->summary && !read->exchanges.empty());
+    QVERIFY(read);
+    QVERIFY(read->readWarnings.empty());
+    QVERIFY(read->summary);
+    QVERIFY(!read->exchanges.empty());
     QCOMPARE(read->records.back().metrics.bytesSent, end.bytesSent);
     QVERIFY(!read->records.back().metrics.payloadBytes);
 }
@@ -207,7 +212,8 @@ void TestRunReader::aCutLinkCarriesOnlyHeartbeats()
         "workers": {"count": 2, "groups": {"A": [0], "B": [1]}}, "protocol": {"id": "allreduce"}, "stop": {"seconds": 5},
         "faults": [{"at_s": 0, "kind": "partition", "groups": ["A", "B"]}]})");
     const MetricsRow end = ObservedRun(scenario).summary.final.metrics;
-    QVERIFY(end.messagesSent > 0 && end.payloadBytes == 0.0);
+    QVERIFY(end.messagesSent > 0);
+    QVERIFY(end.payloadBytes == 0.0);
     QCOMPARE(end.bytesSent, std::uint64_t(end.timeS * heartbeatBytesPerS(scenario)));
 }
 
@@ -225,18 +231,19 @@ void TestRunReader::faultsAreParsedBackFromEvents()
         QCOMPARE(eventKindName(b), eventKindName(a));
         QCOMPARE(b.timeS, a.timeS);
         QCOMPARE(b.detail, a.detail);
-        QVERIFY2(a.fault.has_value() == b.fault.has_value(), eventKindName(a).c_str());
-        if (!a.fault) {
+        QVERIFY2(a.intervention.has_value() == b.intervention.has_value(), eventKindName(a).c_str());
+        if (!a.intervention) {
             continue;
         }
         ++faults;
         QVERIFY(b.phase == a.phase);
         QVERIFY(b.id == a.id);
         if (a.phase == Event::Phase::ends) {  // Only the start event holds the fault's time.
-            QCOMPARE(b.fault->kind, a.fault->kind);
-            QCOMPARE(b.fault->workers, a.fault->workers);
+            QCOMPARE(b.intervention->kind, a.intervention->kind);
+            QCOMPARE(b.intervention->workers, a.intervention->workers);
         } else {
-            QVERIFY2(sameFault(*b.fault, *a.fault), (eventKindName(a) + " " + a.subject + " " + a.detail).c_str());
+            QVERIFY2(sameFault(*b.intervention, *a.intervention),
+                     (eventKindName(a) + " " + a.subject + " " + a.detail).c_str());
         }
     }
     QVERIFY(faults >= 9);
@@ -319,7 +326,9 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 
 void TestRunReader::malformedEventsAreNotParsedAsFaults()
 {
-    const auto fault = [](const char* kind, const char* detail) { return parseEvent(1.0, kind, "", detail).fault; };
+    const auto fault = [](const char* kind, const char* detail) {
+        return parseEvent(1.0, kind, "", detail).intervention;
+    };
     QVERIFY(fault("crash", R"({"workers":[3]})").has_value());
     QCOMPARE(fault("link", R"({"from":"server","to":2,"latency_ms":5})").value().from, kServerReplica);
     QVERIFY(!fault("crashed", R"({"workers":[3]})").has_value());

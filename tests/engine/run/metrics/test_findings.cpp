@@ -147,13 +147,14 @@ void TestFindings::aHighPacketLossIsBeyondTheForecast()
 {
     const auto notesOn = [](double packetLoss) {
         Scenario scenario;
-        Fault& fault = scenario.faults.emplace_back();
-        fault.kind = FaultKind::network;
+        Intervention& fault = scenario.interventions.emplace_back();
+        fault.kind = InterventionKind::network;
         fault.packetLoss = packetLoss;
         return shortfallNotes(scenario, Summary());
     };
     QVERIFY(notesOn(0.5).at(0).str().starts_with("The forecast does not hold for a packet loss of 50 %"));
-    QVERIFY(notesOn(0.2).empty() && notesOn(1.0).empty());
+    QVERIFY(notesOn(0.2).empty());
+    QVERIFY(notesOn(1.0).empty());
 }
 
 void TestFindings::theTargetUsesTheChosenMetric()

@@ -123,12 +123,17 @@ void TestPrimaryMetric::recallsOfZeroAndOneLeaveAnInterval()
 {
     const Counts sizes{5, 50};
     const ConfidenceInterval perfect = balancedInterval(confusionOf(sizes, sizes));
-    QVERIFY(perfect.low > 0.5 && perfect.low < 0.8 && perfect.high == 1.0);
+    QVERIFY(perfect.low > 0.5);
+    QVERIFY(perfect.low < 0.8);
+    QVERIFY(perfect.high == 1.0);
     const ConfidenceInterval wrong = balancedInterval(confusionOf({0, 0}, sizes));
-    QVERIFY(wrong.low == 0.0 && wrong.high > 0.2 && wrong.high < 0.5);
+    QVERIFY(wrong.low == 0.0);
+    QVERIFY(wrong.high > 0.2);
+    QVERIFY(wrong.high < 0.5);
     const auto constant = confusionOf({0, 50}, sizes);
     QCOMPARE(scoreOf(constant, kBalanced), 0.5);
-    QVERIFY(balancedInterval(constant).low < 0.5 && balancedInterval(constant).high > 0.7);
+    QVERIFY(balancedInterval(constant).low < 0.5);
+    QVERIFY(balancedInterval(constant).high > 0.7);
 }
 
 void TestPrimaryMetric::theResultIsThatOfTheLocalModels()
@@ -147,7 +152,9 @@ void TestPrimaryMetric::theResultIsThatOfTheLocalModels()
     QCOMPARE(score.value, 0.6);
     QCOMPARE(score.otherValue, summary.final.metrics.testAccuracy);
     QCOMPARE(score.worstClass->name, "dent");
-    QVERIFY(score.interval->low < 0.5 && score.interval->high > 0.7 && score.interval->high < 0.9);
+    QVERIFY(score.interval->low < 0.5);
+    QVERIFY(score.interval->high > 0.7);
+    QVERIFY(score.interval->high < 0.9);
 }
 
 void TestPrimaryMetric::theIntervalCoversAllTestSamples()
@@ -156,7 +163,9 @@ void TestPrimaryMetric::theIntervalCoversAllTestSamples()
     summary.classes = {classOf("dent", 400, 0.25), classOf("good", 600, 500.0 / 600.0)};
     summary.final.metrics.testAccuracy = 0.6;
     const RunScore score = *finalScore(Scenario(), summary);
-    QVERIFY(score.value == 0.6 && score.samples == 1000 && std::abs(score.interval->low - 0.5693) < 1e-4);
+    QVERIFY(score.value == 0.6);
+    QVERIFY(score.samples == 1000);
+    QVERIFY(std::abs(score.interval->low - 0.5693) < 1e-4);
 }
 
 void TestPrimaryMetric::sitesAreScoredInThePrimaryMetric()
@@ -171,8 +180,10 @@ void TestPrimaryMetric::sitesAreScoredInThePrimaryMetric()
     QCOMPARE(siteScores(evaluation, dataset, Metric::accuracy).front().value, 0.75);
     const std::vector<SiteScore> sites = siteScores(evaluation, dataset, kBalanced);
     QCOMPARE(sites.size(), std::size_t(2));
-    QVERIFY(sites[0].value == 0.5 && sites[0].samples == 4);
-    QVERIFY(sites[1].value == 1.0 && sites[1].site == "B");
+    QVERIFY(sites[0].value == 0.5);
+    QVERIFY(sites[0].samples == 4);
+    QVERIFY(sites[1].value == 1.0);
+    QVERIFY(sites[1].site == "B");
 }
 
 void TestPrimaryMetric::theLimitOfOneSiteIsInThePrimaryMetric()

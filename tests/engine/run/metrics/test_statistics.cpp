@@ -69,7 +69,8 @@ void TestStatistics::aPairedTestAgreesWithSciPy()
     for (const double testVariance : {1e-5, 1e-4, 1e-3}) {
         const Difference wider =
             pairedDifference({{1, 0.81}, {2, 0.86}, {3, 0.84}}, {{1, 0.78}, {2, 0.80}, {3, 0.80}}, testVariance);
-        QVERIFY(wider.pValue >= found.pValue && wider.interval->low <= found.interval->low);
+        QVERIFY(wider.pValue >= found.pValue);
+        QVERIFY(wider.interval->low <= found.interval->low);
     }
 }
 
@@ -77,7 +78,8 @@ void TestStatistics::fewerThanThreeSeedsSupportNoClaim()
 {
     const Difference found = pairedDifference({{1, 0.9}, {2, 0.9}}, {{1, 0.1}, {2, 0.1}});
     QVERIFY(isNear(found.mean, 0.8));
-    QVERIFY(!found.interval && !found.isSignificant);
+    QVERIFY(!found.interval);
+    QVERIFY(!found.isSignificant);
     QVERIFY(!estimateMean({{1, 0.5}, {2, 0.6}}).interval);
 }
 
@@ -150,7 +152,8 @@ void TestStatistics::identicalMethodsRarelyDiffer()
         falseClaims += std::ranges::any_of(pairs, &Difference::isSignificant) ? 1 : 0;
     }
     const double rate = double(falseClaims) / kTrials;
-    QVERIFY2(rate > 0.03 && rate < 0.06, qPrintable(QString::number(rate)));
+    QVERIFY2(rate > 0.03, qPrintable(QString::number(rate)));
+    QVERIFY2(rate < 0.06, qPrintable(QString::number(rate)));
 }
 
 void TestStatistics::aRealDifferenceIsFoundDespiteLargeSeedEffects()
@@ -189,7 +192,9 @@ void TestStatistics::theIntervalOfARateIsNeverAPoint()
     QCOMPARE(none.interval->low, 0.0);
     QVERIFY(isNear(none.interval->high, 0.220922));  // The exact one-sided bound for 0 of 12.
     const Estimate erratic = estimateRate({{1, 0.2}, {2, 0.5}, {3, 0.8}}, 0.0, 10000.0);
-    QVERIFY(erratic.interval->low < 0.2 && erratic.interval->high > 0.8 && erratic.interval->high < 1.0);
+    QVERIFY(erratic.interval->low < 0.2);
+    QVERIFY(erratic.interval->high > 0.8);
+    QVERIFY(erratic.interval->high < 1.0);
 }
 
 QTEST_APPLESS_MAIN(TestStatistics)

@@ -105,8 +105,8 @@ void TestAllocations::aPartitionHoldsOneModelPerSender()
     Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, kDimension, 1.0, 7);
     scenario.network.delivery = Delivery::reliable;
     test::SerialRig rig(scenario);
-    Fault cut;
-    cut.kind = FaultKind::partition;
+    Intervention cut;
+    cut.kind = InterventionKind::partition;
     cut.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
     rig.serial.applyCommand(cut);
     g_watchedSize = kDimension * sizeof(float);
@@ -119,7 +119,7 @@ void TestAllocations::aPartitionHoldsOneModelPerSender()
     QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // Includes those in flight.
     QVERIFY(rig.group.weightAwaitingResend() > 0.5);  // Most weight was sent across the partition.
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
-    cut.kind = FaultKind::heal;
+    cut.kind = InterventionKind::heal;
     rig.serial.applyCommand(cut);
     for (int round = 0; round < 10; ++round) {
         rig.serial.round(nullptr);
@@ -250,7 +250,11 @@ void TestAllocations::theMemoryCheckCountsTheMessagesUnderWay()
         const auto isClose = [](double a, double b) { return a <= 1.3 * b + 2.0 && b <= 1.3 * a + 2.0; };
         const ExpectedTraffic expected = expectedTraffic(scenario, std::size_t(scenario.dimension));
         QVERIFY2(
-            isClose(expected.messagesAtOnce, messages) && isClose(expected.modelsAtOnce, models),
+            isClose(expected.messagesAtOnce, messages),
+            qPrintable(
+                QStringLiteral("%1: %2 messages, %3 models").arg(settings.back().c_str()).arg(messages).arg(models)));
+        QVERIFY2(
+            isClose(expected.modelsAtOnce, models),
             qPrintable(
                 QStringLiteral("%1: %2 messages, %3 models").arg(settings.back().c_str()).arg(messages).arg(models)));
     }

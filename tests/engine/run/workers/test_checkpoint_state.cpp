@@ -3,7 +3,7 @@
 #include "engine/core/archive.h"
 #include "engine/core/philox.h"
 #include "engine/core/sum_weight.h"
-#include "engine/exchange/network/fault_state.h"
+#include "engine/exchange/interventions/intervention_state.h"
 #include "engine/exchange/network/network.h"
 #include "engine/learning/data/batches.h"
 #include "engine/run/workers/routed_message.h"
@@ -41,10 +41,10 @@ void throughBytes(Save save, Load load)
     QVERIFY2(end, end ? "" : end.error().str().c_str());
 }
 
-Fault faultOf(FaultKind kind, std::vector<int> workers, std::optional<double> Fault::*setting, double value,
-              std::optional<double> forS = {})
+Intervention faultOf(InterventionKind kind, std::vector<int> workers, std::optional<double> Intervention::*setting,
+                     double value, std::optional<double> forS = {})
 {
-    Fault fault;
+    Intervention fault;
     fault.kind = kind;
     fault.workers = std::move(workers);
     fault.*setting = value;
@@ -52,10 +52,10 @@ Fault faultOf(FaultKind kind, std::vector<int> workers, std::optional<double> Fa
     return fault;
 }
 
-Fault slowness(std::vector<int> workers, double factor)
+Intervention slowness(std::vector<int> workers, double factor)
 {
-    Fault fault;
-    fault.kind = FaultKind::slow;
+    Intervention fault;
+    fault.kind = InterventionKind::slow;
     fault.workers = std::move(workers);
     fault.factor = factor;
     return fault;
@@ -374,10 +374,11 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
     base.bandwidthMbps = 1.0;
     base.loss = 0.2;
     Network network(base, 4, 9);
-    const auto activeFaultsOf = test::activeFaultsOf(
-        base, 4,
-        {faultOf(FaultKind::network, {}, &Fault::latencyMs, 8.0), faultOf(FaultKind::link, {1}, &Fault::loss, 0.5)});
-    network.setActiveFaults(activeFaultsOf);
+    const auto activeInterventionsOf =
+        test::activeInterventionsOf(base, 4,
+                                    {faultOf(InterventionKind::network, {}, &Intervention::latencyMs, 8.0),
+                                     faultOf(InterventionKind::link, {1}, &Intervention::loss, 0.5)});
+    network.setActiveInterventions(activeInterventionsOf);
     for (int i = 0; i < 20; ++i) {
         const auto departure = network.depart(i % 4, (i + 1) % 4, 1000, 0.001 * i);
         if (departure.lost) {
@@ -390,7 +391,7 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
     }
     Network again(NetworkSpec{}, 4, 9);
     throughBytes([&](Archive& out) { out(network); }, [&](Archive& in) { in(again); });
-    again.setActiveFaults(activeFaultsOf);
+    again.setActiveInterventions(activeInterventionsOf);
     for (int i = 0; i < 40; ++i) {
         const auto expected = network.depart(i % 4, (i + 2) % 4, 500, 0.05);
         const auto departure = again.depart(i % 4, (i + 2) % 4, 500, 0.05);
@@ -410,12 +411,12 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
 
 void TestCheckpointState::faultsAndMessagesRoundTrip()
 {
-    const auto calm = [](int workers) { return ActiveFaults(NetworkSpec(), workers, false); };
-    ActiveFaults faults = calm(3);
+    const auto calm = [](int workers) { return ActiveInterventions(NetworkSpec(), workers, false); };
+    ActiveInterventions faults = calm(3);
     faults.apply(slowness({0, 2}, 4.0), 1.0);
     const auto later = faults.apply(slowness({2}, 9.0), 2.0);
-    Fault corruption = slowness({1}, 1.0);
-    corruption.kind = FaultKind::corrupt;
+    Intervention corruption = slowness({1}, 1.0);
+    corruption.kind = InterventionKind::corrupt;
     corruption.mode = CorruptMode::noise;
     faults.apply(corruption, 3.0);
     faults.end(faults.apply(slowness({1}, 2.0), 4.0).begun, 5.0);
@@ -431,17 +432,17 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     *message.parameters = {4.0F, -4.0F};
     message.count = 2;
 
-    ActiveFaults again = calm(3);
+    ActiveInterventions again = calm(3);
     RoutedMessage back;
-    std::vector<FaultInstance> instances = faults.all();
+    std::vector<InterventionInstance> instances = faults.all();
     const auto save = [&](Archive& out) {
-        serializeFaultInstances(out, instances, 3, false);
+        serializeInterventionInstances(out, instances, 3, false);
         message.serialize(out);
     };
-    std::vector<FaultInstance> loaded;
+    std::vector<InterventionInstance> loaded;
     throughBytes(save, [&](Archive& in) {
         in.setArrayPool(arrays);
-        serializeFaultInstances(in, loaded, 3, false);
+        serializeInterventionInstances(in, loaded, 3, false);
         in.setReplicaCount(3);
         back.serialize(in);
     });
@@ -465,32 +466,32 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     save(out);
     const std::string bytes = out.finish();
     Archive in = Archive::forLoading(bytes);
-    serializeFaultInstances(in, loaded, 2, false);
+    serializeInterventionInstances(in, loaded, 2, false);
     QVERIFY(in.failed());
 }
 
 void TestCheckpointState::faultsMayNameTheServerOnlyIfThereIsOne()
 {
-    std::vector<Fault> faults(3);
+    std::vector<Intervention> faults(3);
     faults[0].workers = {0, kServerReplica};
-    faults[1].kind = FaultKind::partition;
+    faults[1].kind = InterventionKind::partition;
     faults[1].groups = {{0}, {1, kServerReplica}};
-    faults[2].kind = FaultKind::link;
+    faults[2].kind = InterventionKind::link;
     faults[2].from = kServerReplica;
     faults[2].to = 1;
-    for (Fault& fault : faults) {
+    for (Intervention& fault : faults) {
         Archive out = Archive::forSaving();
-        serializeFault(out, fault, 3, true);
+        serializeIntervention(out, fault, 3, true);
         const std::string bytes = out.finish();
         Archive with = Archive::forLoading(bytes);
-        Fault back;
-        serializeFault(with, back, 3, true);
+        Intervention back;
+        serializeIntervention(with, back, 3, true);
         QVERIFY(with.end());
         QVERIFY(back.workers == fault.workers);
         QVERIFY(back.groups == fault.groups);
         QVERIFY(back.from == fault.from);
         Archive without = Archive::forLoading(bytes);
-        serializeFault(without, back, 3, false);
+        serializeIntervention(without, back, 3, false);
         QVERIFY(without.failed());
     }
 }

@@ -22,8 +22,8 @@ void TestGroupFaults::aPartitionMayNameTheServer()
     scenario.protocol.id = "easgd";
     scenario.protocol.parameters.clear();
     SerialRig rig(*checkScenario(scenario));
-    Fault cut;
-    cut.kind = FaultKind::partition;
+    Intervention cut;
+    cut.kind = InterventionKind::partition;
     cut.groups = {{0, 1}, {2, 3, kServerReplica}};
     rig.serial.applyCommand(cut);
     const Network& network = rig.group.network();

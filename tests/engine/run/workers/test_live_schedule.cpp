@@ -157,9 +157,9 @@ void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep()
     Scenario scenario = test::vectorScenario(Workload::averaging, 3, 16, 0.5, 3);
     scenario.stop.steps = 20;
     for (const int worker : {0, 2}) {
-        Fault crash;
+        Intervention crash;
         crash.workers = {worker};
-        scenario.faults.push_back(crash);
+        scenario.interventions.push_back(crash);
     }
     SlowListener listener;
     test::FullLedger ledger(16);
@@ -177,12 +177,14 @@ void TestLiveSchedule::commandsDoNotWaitForOverdueEvents()
 {
     ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 3, 16, 0.5, 3);
-    scenario.faults.resize(10, faultOf(FaultKind::heal));  // all at time zero
+    scenario.interventions.resize(10, faultOf(InterventionKind::heal));  // all at time zero
     CommandPostingListener listener;
     test::FullLedger ledger(16);
     const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     std::promise<LiveScheduler*> made;
-    listener.command = [where = made.get_future().share()] { where.get()->post({faultOf(FaultKind::crash, {1})}); };
+    listener.command = [where = made.get_future().share()] {
+        where.get()->post({faultOf(InterventionKind::crash, {1})});
+    };
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     made.set_value(&live);
     QTRY_COMPARE_WITH_TIMEOUT(listener.eventsSoFar(), std::size_t(11), test::kPatienceMs);
@@ -215,7 +217,7 @@ void TestLiveSchedule::waitingForAStragglerDoesNotSlowItFurther()
     scenario.protocol.id = "allreduce";
     scenario.protocol.parameters.clear();
     scenario.workers.stepMs = 5.0;
-    scenario.faults = {faultOf(FaultKind::slow, {0}, 4.0)};
+    scenario.interventions = {faultOf(InterventionKind::slow, {0}, 4.0)};
     scenario = *checkScenario(scenario);
     scenario.stop.steps = 60 * 4;
     test::Listener listener;
@@ -234,12 +236,12 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds_data()
     const auto add = [](const char* name, std::uint64_t steps, const Wake& wake) {
         QTest::newRow(name) << wake << steps;
     };
-    add("not slow any more", 2, [](LiveScheduler& live) { live.post({faultOf(FaultKind::slow, {0}, 1.0)}); });
-    add("fault ended", 2, [](LiveScheduler& live) { live.post({EndFaults{{1}}}); });
+    add("not slow any more", 2, [](LiveScheduler& live) { live.post({faultOf(InterventionKind::slow, {0}, 1.0)}); });
+    add("fault ended", 2, [](LiveScheduler& live) { live.post({EndInterventions{{1}}}); });
     add("crashed and back", 2, [](LiveScheduler& live) {
-        live.post({faultOf(FaultKind::slow, {0}, 1.0)});
-        live.post({faultOf(FaultKind::crash, {0})});
-        live.post({faultOf(FaultKind::rejoin, {0})});
+        live.post({faultOf(InterventionKind::slow, {0}, 1.0)});
+        live.post({faultOf(InterventionKind::crash, {0})});
+        live.post({faultOf(InterventionKind::rejoin, {0})});
     });
     add("pause", 1, &LiveScheduler::pause);
     add("stop", 1, &LiveScheduler::requestStop);
@@ -253,7 +255,7 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
     ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 2, 16, 0.5, 3);
     scenario.workers.stepMs = 10.0;
-    scenario.faults = {faultOf(FaultKind::slow, {0}, 1e5)};  // A step takes about 17 minutes.
+    scenario.interventions = {faultOf(InterventionKind::slow, {0}, 1e5)};  // A step takes about 17 minutes.
     test::Listener listener;
     test::FullLedger ledger(16);
     const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);

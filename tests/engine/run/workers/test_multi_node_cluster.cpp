@@ -60,9 +60,11 @@ QStringList multiNodeProtocols()
         if (protocol.singleNodeReason.empty() && protocol.exchanges) {
             all << QString::fromStdString("protocol.id=" + protocol.id);
             for (const ParameterInfo& parameter : protocol.parameters) {
-                all.last() += parameter.key == "probability" ? " protocol.probability=0.3"
-                              : parameter.key == "tau"       ? " protocol.tau=2"
-                                                             : "";
+                if (parameter.key == "probability") {
+                    all.last() += " protocol.probability=0.3";
+                } else if (parameter.key == "tau") {
+                    all.last() += " protocol.tau=2";
+                }
             }
         }
     }
@@ -215,7 +217,7 @@ private Q_SLOTS:
         scenario.workload = Workload::training;
         SplitRig rig(scenario, 2);
         rig.stopped = 1;
-        rig.parts[1]->serial.applyCommand(faultOf(FaultKind::crash, {1}));
+        rig.parts[1]->serial.applyCommand(faultOf(InterventionKind::crash, {1}));
         rig.rounds(100);
         const double held = rig.balances().at(rig.parts[0]->id).held.weight;
         QCOMPARE(held, std::ldexp(0.5, -int(kMaxUnsettledPushes)));
@@ -298,7 +300,7 @@ private Q_SLOTS:
         scenario.clock = Clock::distributed;
         SplitRig rig(scenario, 3);
         rig.rounds(1);
-        rig.parts[2]->serial.applyCommand(faultOf(FaultKind::crash, {2}));
+        rig.parts[2]->serial.applyCommand(faultOf(InterventionKind::crash, {2}));
         rig.rounds(1);
         rig.rest();
         int pushes = 0;
@@ -440,7 +442,8 @@ private Q_SLOTS:
             rig.rounds(5);
         }
         for (int again = 0; again < 2; ++again) {  // The end of a timed fault may bring back an earlier one.
-            std::ranges::for_each(recoveryFaults(kWorkers, hasServer), [&](const Fault& fault) { rig.apply(fault); });
+            std::ranges::for_each(recoveryFaults(kWorkers, hasServer),
+                                  [&](const Intervention& fault) { rig.apply(fault); });
             rig.rounds(40);
         }
         QVERIFY(allStep(rig));

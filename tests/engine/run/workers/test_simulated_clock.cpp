@@ -67,10 +67,10 @@ void TestSimulatedClock::filesAreTheSameForEveryRunAndThreadCount()
     }
     RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 9);
     for (int i = 0; i < 12; ++i) {
-        Fault fault = randomFault(random, true);
+        Intervention fault = randomFault(random, true);
         fault.atS = scenario.stop.seconds * random.uniform();
         fault.forS = fault.forS ? std::optional(*fault.forS / 10.0) : std::nullopt;
-        scenario.faults.push_back(fault);
+        scenario.interventions.push_back(fault);
     }
     const CsvFiles first = filesOf(scenario, 1);
     QVERIFY(first.at("metrics.csv").count('\n') > 12);
@@ -88,7 +88,7 @@ void TestSimulatedClock::commandsAndTheirReplayLeaveTheSameFiles()
     run->setPace(10.0);
     RandomStream random(7, RandomPurpose::noise, 3);
     for (int i = 0; i < 12; ++i) {
-        Fault fault = randomFault(random, true);
+        Intervention fault = randomFault(random, true);
         fault.forS.reset();
         run->post(fault);
         // Deliberately lets the commands arrive at arbitrary simulated times. The replay must match whatever they are.
@@ -99,11 +99,11 @@ void TestSimulatedClock::commandsAndTheirReplayLeaveTheSameFiles()
     RunUpdate update;
     run->drain(update);
     for (const Event& event : update.delta.events) {
-        if (event.fault) {
-            scenario.faults.push_back(*event.fault);
+        if (event.intervention) {
+            scenario.interventions.push_back(*event.intervention);
         }
     }
-    QCOMPARE(scenario.faults.size(), std::size_t(12));
+    QCOMPARE(scenario.interventions.size(), std::size_t(12));
     compare(filesOf(*parseScenario(toJson(scenario)), 1), csvFiles(folder));
 }
 
@@ -122,13 +122,13 @@ void TestSimulatedClock::stepsTakeExactlyTheirTime()
 void TestSimulatedClock::aSlowFaultCountsFromTheNextStepOn()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 0.0);
-    Fault slow;
-    slow.kind = FaultKind::slow;
+    Intervention slow;
+    slow.kind = InterventionKind::slow;
     slow.workers = {1};
     slow.factor = 4.0;
     slow.atS = 0.105;  // within a step that takes its 10 ms; then 40 ms each, from 0.11 s
     slow.forS = 0.4;   // the step that began at 0.47 s ends at 0.51 s; from then on 10 ms again
-    scenario.faults = {slow};
+    scenario.interventions = {slow};
     SimulatedRig rig(scenario);
     rig.runTo(0.51);
     QCOMPARE(rig.stepsOf(0), 51U);
@@ -262,11 +262,11 @@ void TestSimulatedClock::eventsStayInOrderWhileOthersAreAdded()
 void TestSimulatedClock::aCrashDropsTheStepInFlightAtOnce()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 0.0);
-    Fault crash;
+    Intervention crash;
     crash.workers = {1};
     crash.atS = 0.105;
     crash.forS = 0.002;
-    scenario.faults = {crash};
+    scenario.interventions = {crash};
     SimulatedRig rig(scenario);
     rig.runTo(1.0);
     QCOMPARE(rig.stepsOf(0), 100U);
@@ -326,10 +326,10 @@ void TestSimulatedClock::sumWeightsAndLedgerAddUpToOneUnderRandomFaults()
         scenario.network.loss = 0.1;
         RandomStream random(seed, RandomPurpose::noise, 9);
         for (int i = 0; i < 20; ++i) {
-            Fault fault = randomFault(random, true);
+            Intervention fault = randomFault(random, true);
             fault.atS = 2.0 * random.uniform();
             fault.forS = fault.forS ? std::optional(*fault.forS / 20.0) : std::nullopt;
-            scenario.faults.push_back(fault);
+            scenario.interventions.push_back(fault);
         }
         SimulatedRig rig(scenario);
         for (double timeS = 0.1; timeS < 2.5; timeS += 0.1) {

@@ -69,10 +69,10 @@ void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
     QCOMPARE(bySeconds->wait().final.metrics.steps, 500U);
     QCOMPARE(bySeconds->wait().final.metrics.timeS, 1.0);
 
-    Fault crash;
+    Intervention crash;
     crash.workers = {0, 1, 2, 3, 4};
     crash.atS = 0.25;
-    scenario.faults = {crash};
+    scenario.interventions = {crash};
     const auto stalled = startRun(scenario);
     QCOMPARE(stalled->wait().outcome, RunState::stalled);
     QCOMPARE(stalled->wait().final.metrics.timeS, 1.0);
@@ -138,10 +138,10 @@ void TestSimulatedSchedule::everyInstantHasOneRecord()
 void TestSimulatedSchedule::withAWatcherAStalledRunWaits()
 {
     Scenario scenario = simulated(Workload::averaging, 3, 0.2);
-    Fault crash;
+    Intervention crash;
     crash.workers = {0, 1, 2};
     crash.atS = 0.5;
-    scenario.faults = {crash};
+    scenario.interventions = {crash};
     scenario.stop.seconds = 2.0;
     const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
     RunUpdate update;
@@ -151,8 +151,8 @@ void TestSimulatedSchedule::withAWatcherAStalledRunWaits()
     };
     QTRY_VERIFY_WITH_TIMEOUT(stalled(), kPatienceMs);
     QVERIFY(!run->hasEnded());
-    Fault rejoin = crash;
-    rejoin.kind = FaultKind::rejoin;
+    Intervention rejoin = crash;
+    rejoin.kind = InterventionKind::rejoin;
     run->post(rejoin);
     QCOMPARE(run->wait().stoppedBy, StoppedBy::seconds);
     QCOMPARE(run->wait().final.metrics.workersAlive, 3);

@@ -22,8 +22,8 @@ public:
 
     [[nodiscard]] LabPlace place() const override { return LabPlace::following; }
     bool drain() override;
-    void submit(const Command&) override {}   ///< Only the leader commands the run.
-    void requestStop() override { leave(); }  ///< A member can stop only its own workers.
+    void submit(const RunAction&) override {}  ///< Only the leader commands the run.
+    void requestStop() override { leave(); }   ///< A member can stop only its own workers.
     void leave() override;
 
 private:

@@ -44,7 +44,7 @@ void RaceSource::releaseTemporaryRuns()
     LaunchedSource::releaseTemporaryRuns();
 }
 
-void RaceSource::submit(const Command& command)
+void RaceSource::submit(const RunAction& command)
 {
     if (m_race) {
         m_race->submit(command);

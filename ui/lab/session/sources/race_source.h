@@ -21,7 +21,7 @@ public:
     bool drain() override;
     void releaseTemporaryRuns() override;
     /// The command waits until the runs are abreast, which can take seconds. requestStop() and leave() act at once.
-    void submit(const Command& command) override;
+    void submit(const RunAction& command) override;
     void setPace(double timesRealTime) override;
 
 private:

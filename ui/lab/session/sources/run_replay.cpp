@@ -12,7 +12,7 @@ namespace gossip::ui {
 RunReplay::RunReplay(RunFiles files, RunState end)
     : m_files(std::move(files)),
       m_end(end),
-      m_activeFaults(m_files.scenario, findProtocol(m_files.scenario.protocol.id)->hasServer)
+      m_activeInterventions(m_files.scenario, findProtocol(m_files.scenario.protocol.id)->hasServer)
 {}
 
 bool RunReplay::next(RunUpdate& update)
@@ -55,18 +55,18 @@ void RunReplay::fillStatus(const Record& record, RunUpdate& update)
     update.status.epochs = row.epochs;
     update.status.messagesSent = row.messagesSent;
     update.status.bytesSent = row.bytesSent;
-    if (!m_sharedFaults) {
-        m_sharedFaults = std::make_shared<const ActiveFaults>(m_activeFaults);
+    if (!m_sharedInterventions) {
+        m_sharedInterventions = std::make_shared<const ActiveInterventions>(m_activeInterventions);
     }
-    update.status.faults = m_sharedFaults;
-    update.status.network = m_activeFaults.network();
-    update.status.probability = m_activeFaults.highestProbability();
+    update.status.interventions = m_sharedInterventions;
+    update.status.network = m_activeInterventions.network();
+    update.status.probability = m_activeInterventions.highestProbability();
     update.status.workers.resize(std::size_t(m_files.scenario.workers.count));
     for (const WorkerRow& worker : record.workers) {
         update.status.workers[std::size_t(worker.worker)] = statusOf(worker);
     }
     if (findProtocol(m_files.scenario.protocol.id)->hasServer) {
-        update.status.server = ServerStatus{!m_activeFaults.isDown(kServerReplica), 0};
+        update.status.server = ServerStatus{!m_activeInterventions.isDown(kServerReplica), 0};
     }
     update.status.islands = islandsOf(record);
 }
@@ -81,7 +81,7 @@ WorkerState RunReplay::stateOf(const WorkerRow& row) const
     }
     // The row says only that the worker is not alive, so the cause is inferred. A real PC can be down without an
     // injected fault. On one PC, a worker whose crash has ended is still rejoining.
-    if (m_activeFaults.isDown(row.worker) || m_files.scenario.clock == Clock::distributed) {
+    if (m_activeInterventions.isDown(row.worker) || m_files.scenario.clock == Clock::distributed) {
         return WorkerState::crashed;
     }
     return WorkerState::rejoining;
@@ -102,9 +102,9 @@ WorkerStatus RunReplay::statusOf(const WorkerRow& row) const
 
 void RunReplay::applyEvent(const Event& event)
 {
-    if (event.fault) {
-        m_activeFaults.replay(event);
-        m_sharedFaults.reset();
+    if (event.intervention) {
+        m_activeInterventions.replay(event);
+        m_sharedInterventions.reset();
     } else if (event.worker && event.kind == EventKind::diverged) {
         m_diverged.insert(*event.worker);
     } else if (event.worker && event.kind == EventKind::rejoined) {
@@ -123,7 +123,7 @@ std::vector<std::vector<int>> RunReplay::islandsOf(const Record& record) const
         }
         return islands;
     }
-    const std::vector<int>& sides = m_activeFaults.sides();
+    const std::vector<int>& sides = m_activeInterventions.sides();
     islands.resize(std::size_t(*std::max_element(sides.begin(), sides.end())) + 1);
     for (const WorkerRow& row : record.workers) {
         if (row.alive) {

@@ -36,9 +36,9 @@ private:
     RunState m_end;
     std::size_t m_nextRecord = 0;
     std::size_t m_nextEvent = 0;
-    ActiveFaults m_activeFaults;  ///< The fault state at the current record.
-    /// A copy of m_activeFaults that updates share until the next change.
-    std::shared_ptr<const ActiveFaults> m_sharedFaults;
+    ActiveInterventions m_activeInterventions;  ///< The fault state at the current record.
+    /// A copy of m_activeInterventions that updates share until the next change.
+    std::shared_ptr<const ActiveInterventions> m_sharedInterventions;
     std::set<int> m_diverged;
     bool m_averagedModelAttainable = true;  ///< As of the latest evaluation.
 };

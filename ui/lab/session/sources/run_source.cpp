@@ -56,7 +56,7 @@ void RunSource::finish()
 
 void RunSource::releaseTemporaryRuns() {}
 
-void RunSource::submit(const Command& command)
+void RunSource::submit(const RunAction& command)
 {
     for (const SourceRun& run : m_runs) {
         command(*run.engine, run.latest.status);

@@ -44,7 +44,7 @@ struct SourceRun {
 class RunSource {
 public:
     /// Does something to one run, given its latest status.
-    using Command = std::function<void(Run& run, const RunStatus& status)>;
+    using RunAction = std::function<void(Run& run, const RunStatus& status)>;
     using ProgressCallback = std::function<void(double share)>;
 
     virtual ~RunSource() = default;
@@ -77,11 +77,11 @@ public:
     /// Lets go of the runs that have temporary folders, so that those are deleted. The runs must have ended.
     virtual void releaseTemporaryRuns();
 
-    virtual void submit(const Command& command);  ///< Gives \p command to all runs.
-    virtual void setPace(double timesRealTime);   ///< See Run::setPace().
-    void setSingleStepping(bool isOn);            ///< Applies to the first run. See Run::setSingleStepping().
-    virtual void requestStop();                   ///< See Run::requestStop().
-    virtual void leave();                         ///< See Run::leave().
+    virtual void submit(const RunAction& command);  ///< Gives \p command to all runs.
+    virtual void setPace(double timesRealTime);     ///< See Run::setPace().
+    void setSingleStepping(bool isOn);              ///< Applies to the first run. See Run::setSingleStepping().
+    virtual void requestStop();                     ///< See Run::requestStop().
+    virtual void leave();                           ///< See Run::leave().
 
 protected:
     explicit RunSource(ScenarioDocument document);

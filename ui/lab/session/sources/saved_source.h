@@ -19,7 +19,7 @@ public:
     bool drain() override { return true; }
     void replayHistory(const std::function<void()>& deliver) override;
     void finish() override;
-    void submit(const Command&) override {}
+    void submit(const RunAction&) override {}
     void requestStop() override {}
     void leave() override {}
 

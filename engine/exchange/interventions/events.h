@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/spec/fault.h"
+#include "engine/core/spec/intervention.h"
 
 #include <cstdint>
 #include <optional>
@@ -13,9 +13,10 @@ namespace gossip {
 /// What an event reports. The names in files are defined in event_format.cpp.
 enum class EventKind {
     unknown,  ///< A row of events.csv that this version cannot interpret.
-    /// A fault takes effect or ends; see Event::fault and Event::phase. A fault that another one ends
-    /// implicitly (a crash by a rejoin, a slider's value by the next value) gets no event; ActiveFaults derives that.
-    fault,
+    /// An intervention takes effect or ends; see Event::intervention and Event::phase. An intervention that another one
+    /// ends implicitly (a crash by a rejoin, a slider's value by the next value) gets no event; ActiveInterventions
+    /// derives that.
+    intervention,
 
     // Run events have the subject "run".
     started,
@@ -45,7 +46,7 @@ enum class EventKind {
 
 /// One row of events.csv, together with its parsed meaning.
 struct Event {
-    /// A lasting fault ends when it expires or a command ends it.
+    /// A lasting intervention ends when it expires or a command ends it.
     enum class Phase { begins, ends };
 
     double timeS = 0.0;
@@ -53,10 +54,10 @@ struct Event {
     std::string subject;  ///< Worker indices separated by spaces, FROM>TO, "network" or "run".
     std::string detail;   ///< A JSON object, or empty.
 
-    /// Fault events: the targets and settings.
-    std::optional<Fault> fault = {};
-    Phase phase = Phase::begins;     ///< Fault events only.
-    std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
+    /// Intervention events: the targets and settings.
+    std::optional<Intervention> intervention = {};
+    Phase phase = Phase::begins;  ///< Intervention events only.
+    std::uint64_t id = 0;  ///< The intervention's id in ActiveInterventions, or 0 if the event started no intervention.
     std::optional<int> worker = {};  ///< Worker events: the worker, or kServerReplica for the server.
     std::optional<int> from = {};    ///< Worker events: the peer. It is not read back from files.
     std::string unknownKind = {};    ///< For EventKind::unknown: the kind as it was read, so that it can be shown.

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-/// The JSON form of a fault, and of the values that it shares with other scenario keys.
+/// The JSON form of an intervention, and of the values that it shares with other scenario keys.
 namespace gossip {
 
 inline constexpr int kMaxWorkers = 100000;
@@ -18,9 +18,9 @@ ValueFormat<std::vector<int>> indicesFormat(int maximum);
 /// A non-empty list of distinct replicas: worker indices from 0 to \p lastWorker, or "server" for kServerReplica.
 ValueFormat<std::vector<int>> replicasFormat(int lastWorker);
 
-/// The fault schedule. An entry may refer to \p workers by index and to their groups by name. \p workers must outlive
-/// the result.
-ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers);
+/// The intervention schedule. An entry may refer to \p workers by index and to their groups by name. \p workers must
+/// outlive the result.
+ValueFormat<std::vector<Intervention>> interventionsFormat(const WorkersSpec& workers);
 
 /// Reads a bandwidth in Mbit/s: either 0 (unlimited) or a value large enough for every transfer to finish in finite
 /// time.

@@ -7,25 +7,26 @@
 /// The entries of a scenario's `faults` timeline.
 namespace gossip {
 
-/// Each kind has a row in the table of fault_kinds.h. Checkpoints and wire messages store the numeric values, so new
-/// kinds go at the end.
-enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
+/// Each kind has a row in the table of intervention_kinds.h. Checkpoints and wire messages store the numeric values, so
+/// new kinds go at the end.
+enum class InterventionKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
 /// What a Byzantine worker does: it falsifies the values that it sends, or with `labelFlip` trains on wrong labels.
 /// `noise` adds Gaussian noise whose σ is the root mean square of the values, and `scale` multiplies them by 10.
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 
-/// The replica index that denotes the parameter server in a Fault. In message traces, the server's
+/// The replica index that denotes the parameter server in an Intervention. In message traces, the server's
 /// index is the number of workers instead.
 inline constexpr int kServerReplica = -1;
-/// Marks a replica number of a Fault as not set.
+/// Marks a replica number of an Intervention as not set.
 inline constexpr int kNoReplica = -2;
 
-/// An injected fault: an entry of the scenario's fault schedule, or a command given during the run. For a command,
-/// `atS` is the time at which it took effect. FaultKindInfo says which of the other members a kind uses.
-struct Fault {
+/// A change to a run in progress: a fault, the recovery from one, or a new setting such as the gossip probability. It
+/// is an entry of the scenario's timeline, or made by hand. In that case, `atS` is the time at which it took effect.
+/// InterventionKindInfo says which of the other members a kind uses.
+struct Intervention {
     double atS = 0.0;
-    FaultKind kind = FaultKind::crash;
-    std::optional<double> forS;  ///< Duration after which the fault ends automatically.
+    InterventionKind kind = InterventionKind::crash;
+    std::optional<double> forS;  ///< Duration after which the intervention ends automatically.
     /// The affected workers. For `probability`, empty means all; for `link`, all their links are affected.
     std::vector<int> workers;
     int from = kNoReplica;  ///< For `link`: the single direction from → to.
@@ -41,7 +42,7 @@ struct Fault {
     double probability = 0.0;  ///< For `probability`: the new exchange probability.
     CorruptMode mode = CorruptMode::nan;
 
-    bool operator==(const Fault&) const = default;
+    bool operator==(const Intervention&) const = default;
 };
 
 }  // namespace gossip

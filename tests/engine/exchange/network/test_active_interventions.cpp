@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/event_format.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace test_active_faults {
+namespace test_active_interventions {
 
 using namespace gossip;
 using test::activeIdsOf;
@@ -28,22 +28,22 @@ Scenario eightWorkers()
     return scenario;
 }
 
-Fault timed(Fault fault, double forS)
+Intervention timed(Intervention fault, double forS)
 {
     fault.forS = forS;
     return fault;
 }
 
-Fault cut(std::vector<int> side)
+Intervention cut(std::vector<int> side)
 {
-    Fault fault = faultOf(FaultKind::partition);
+    Intervention fault = faultOf(InterventionKind::partition);
     fault.groups = {std::move(side)};
     return fault;
 }
 
-Fault latency(double ms)
+Intervention latency(double ms)
 {
-    Fault fault = faultOf(FaultKind::network);
+    Intervention fault = faultOf(InterventionKind::network);
     fault.latencyMs = ms;
     return fault;
 }
@@ -55,12 +55,12 @@ int anyReplica(RandomStream& random)
 }
 
 /// Returns a fault of one link, of all links of two replicas, or of the whole network.
-Fault randomLinkFault(RandomStream& random)
+Intervention randomLinkFault(RandomStream& random)
 {
-    Fault fault = faultOf(random.below(4) == 0 ? FaultKind::network : FaultKind::link);
-    if (fault.kind == FaultKind::link && random.below(2) == 0) {
+    Intervention fault = faultOf(random.below(4) == 0 ? InterventionKind::network : InterventionKind::link);
+    if (fault.kind == InterventionKind::link && random.below(2) == 0) {
         fault.workers = {anyReplica(random), anyReplica(random)};
-    } else if (fault.kind == FaultKind::link) {
+    } else if (fault.kind == InterventionKind::link) {
         fault.from = anyReplica(random);
         fault.to = anyReplica(random);
     }
@@ -77,15 +77,15 @@ std::array<double, 4> settingsOf(const NetworkSpec& link)
 }
 
 /// Reference implementation: computes a link's settings by applying the faults one after the other.
-NetworkSpec referenceLinkSettings(const ActiveFaults& faults, int from, int to)
+NetworkSpec referenceLinkSettings(const ActiveInterventions& faults, int from, int to)
 {
     const auto isOf = [](int name, int replica) {
         return name == (replica == test::kFaultWorkers ? kServerReplica : replica);
     };
     NetworkSpec spec = eightWorkers().network;
-    for (const FaultInstance& each : faults.active()) {
-        const Fault& fault = each.fault;
-        const bool touches = fault.kind == FaultKind::network ||
+    for (const InterventionInstance& each : faults.active()) {
+        const Intervention& fault = each.intervention;
+        const bool touches = fault.kind == InterventionKind::network ||
                              (fault.workers.empty() && isOf(fault.from, from) && isOf(fault.to, to)) ||
                              std::any_of(fault.workers.begin(), fault.workers.end(),
                                          [&](int name) { return isOf(name, from) || isOf(name, to); });
@@ -100,7 +100,7 @@ NetworkSpec referenceLinkSettings(const ActiveFaults& faults, int from, int to)
 }
 
 /// Returns all effective settings of every worker and link, for comparison.
-std::vector<double> effectiveSettings(const ActiveFaults& faults)
+std::vector<double> effectiveSettings(const ActiveInterventions& faults)
 {
     std::vector<double> all(faults.sides().begin(), faults.sides().end());
     for (int a = 0; a <= test::kFaultWorkers; ++a) {
@@ -116,9 +116,9 @@ std::vector<double> effectiveSettings(const ActiveFaults& faults)
 }
 
 /// Like randomFault(), but sometimes affects two workers.
-Fault anyFault(RandomStream& random)
+Intervention anyFault(RandomStream& random)
 {
-    Fault fault = test::randomFault(random, true, true);
+    Intervention fault = test::randomFault(random, true, true);
     if (fault.workers.size() == 1 && fault.workers.front() != 7 && random.below(2) == 0) {
         fault.workers.push_back(7);
     }
@@ -131,26 +131,26 @@ Event readBack(const Event& event)
     return parseEvent(event.timeS, eventKindName(event), event.subject, event.detail);
 }
 
-std::vector<Event> eventsOf(const ActiveFaults& now, const ActiveFaults::Change& change)
+std::vector<Event> eventsOf(const ActiveInterventions& now, const ActiveInterventions::Change& change)
 {
     std::vector<Event> events;
     for (const std::uint64_t id : change.ended) {
-        events.push_back(makeFaultEndEvent(*now.find(id)));
+        events.push_back(makeInterventionEndEvent(*now.find(id)));
     }
     return events;
 }
 
 }  // namespace
 
-/// Tests how ActiveFaults combines overlapping faults and ends them.
-class TestActiveFaults : public QObject {
+/// Tests how ActiveInterventions combines overlapping faults and ends them.
+class TestActiveInterventions : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theLatestFaultAppliesAndItsEndRestoresTheEarlierOne()
     {
-        ActiveFaults all(eightWorkers(), false);
-        all.apply(faultOf(FaultKind::slow, {3}, 2.0), 1.0);
-        const auto four = all.apply(timed(faultOf(FaultKind::slow, {3}, 4.0), 5.0), 2.0);
+        ActiveInterventions all(eightWorkers(), false);
+        all.apply(faultOf(InterventionKind::slow, {3}, 2.0), 1.0);
+        const auto four = all.apply(timed(faultOf(InterventionKind::slow, {3}, 4.0), 5.0), 2.0);
         QCOMPARE(all.slowFactor(3), 4.0);
         all.end(four.begun, 7.0);
         QCOMPARE(all.slowFactor(3), 2.0);
@@ -159,7 +159,7 @@ private Q_SLOTS:
 
     void theEndOfATimedCutLeavesLaterOnes()
     {
-        ActiveFaults all(eightWorkers(), false);
+        ActiveInterventions all(eightWorkers(), false);
         const auto first = all.apply(timed(cut({0, 1}), 5.0), 1.0);
         const auto second = all.apply(timed(cut({0, 1, 2}), 5.0), 4.0);
         all.end(first.begun, 6.0);
@@ -170,11 +170,11 @@ private Q_SLOTS:
 
     void theEndOfATimedCrashAfterARejoinLeavesALaterCrash()
     {
-        ActiveFaults all(eightWorkers(), false);
-        const auto first = all.apply(timed(faultOf(FaultKind::crash, {2}), 5.0), 1.0);
-        all.apply(faultOf(FaultKind::rejoin, {2}), 2.0);
+        ActiveInterventions all(eightWorkers(), false);
+        const auto first = all.apply(timed(faultOf(InterventionKind::crash, {2}), 5.0), 1.0);
+        all.apply(faultOf(InterventionKind::rejoin, {2}), 2.0);
         QVERIFY(!all.isDown(2));
-        all.apply(faultOf(FaultKind::crash, {2}), 4.0);
+        all.apply(faultOf(InterventionKind::crash, {2}), 4.0);
         QVERIFY(all.end(first.begun, 6.0).isEmpty());
         QVERIFY(all.isDown(2));
     }
@@ -183,7 +183,7 @@ private Q_SLOTS:
     {
         for (std::uint32_t seed = 1; seed <= 20; ++seed) {
             RandomStream random(seed, RandomPurpose::link, 5);
-            ActiveFaults all(eightWorkers(), true);
+            ActiveInterventions all(eightWorkers(), true);
             for (int i = 0; i < 100; ++i) {
                 all.apply(randomLinkFault(random), double(i));
                 all.end({random.below(std::uint32_t(i) + 1)}, double(i));
@@ -199,19 +199,19 @@ private Q_SLOTS:
 
     void rejoiningSomeWorkersSplitsTheirCrashFault()
     {
-        ActiveFaults all(eightWorkers(), false);
-        all.apply(faultOf(FaultKind::crash, {0, 1, 2}), 1.0);
-        all.apply(faultOf(FaultKind::rejoin, {1}), 3.0);
+        ActiveInterventions all(eightWorkers(), false);
+        all.apply(faultOf(InterventionKind::crash, {0, 1, 2}), 1.0);
+        all.apply(faultOf(InterventionKind::rejoin, {1}), 3.0);
         QCOMPARE(all.all().size(), std::size_t(2));
-        QCOMPARE(all.all()[0].fault.workers, (std::vector<int>{0, 2}));
+        QCOMPARE(all.all()[0].intervention.workers, (std::vector<int>{0, 2}));
         QVERIFY(all.all()[0].isActive());
-        QCOMPARE(all.all()[1].fault.workers, std::vector<int>{1});
+        QCOMPARE(all.all()[1].intervention.workers, std::vector<int>{1});
         QCOMPARE(all.all()[1].endedS, 3.0);
     }
 
     void aSliderOutlastsATimedFaultBelowIt()
     {
-        ActiveFaults all(eightWorkers(), false);
+        ActiveInterventions all(eightWorkers(), false);
         const auto slow = all.apply(timed(latency(50.0), 10.0), 1.0);
         all.apply(latency(50.0), 2.0);  // This fault is permanent.
         all.end(slow.begun, 11.0);
@@ -220,8 +220,8 @@ private Q_SLOTS:
 
     void aNetworkSettingCoversSingleLinksToo()
     {
-        ActiveFaults all(eightWorkers(), false);
-        Fault link = faultOf(FaultKind::link);
+        ActiveInterventions all(eightWorkers(), false);
+        Intervention link = faultOf(InterventionKind::link);
         link.from = 0;
         link.to = 1;
         link.loss = 1.0;
@@ -229,7 +229,7 @@ private Q_SLOTS:
         QVERIFY(!all.canDeliver(0, 1));
         QVERIFY(all.canDeliver(1, 0));
         QVERIFY(all.canDeliver(0, 2));
-        Fault good = faultOf(FaultKind::network);
+        Intervention good = faultOf(InterventionKind::network);
         good.loss = 0.0;
         all.apply(good, 2.0);
         QVERIFY(all.canDeliver(0, 1));
@@ -237,7 +237,7 @@ private Q_SLOTS:
 
     void aSliderThatIsMovedBackLeavesNoFault()
     {
-        ActiveFaults all(eightWorkers(), false);
+        ActiveInterventions all(eightWorkers(), false);
         for (int i = 1; i < 100; ++i) {
             all.apply(latency(i), i);
         }
@@ -248,8 +248,8 @@ private Q_SLOTS:
 
     void theServerIsCutOffWithItsSide()
     {
-        ActiveFaults all(eightWorkers(), true);
-        Fault fault = cut({0, 1});
+        ActiveInterventions all(eightWorkers(), true);
+        Intervention fault = cut({0, 1});
         all.apply(fault, 1.0);
         QVERIFY(!all.isPartitionedBetween(0, test::kFaultWorkers));  // Unlisted replicas join worker 0's side.
         fault.groups = {{kServerReplica, 5}};
@@ -260,18 +260,18 @@ private Q_SLOTS:
 
     void endingAllFaultsLeavesTheUndisturbedScenario()
     {
-        const std::vector<double> faultFree = effectiveSettings(ActiveFaults(eightWorkers(), true));
+        const std::vector<double> faultFree = effectiveSettings(ActiveInterventions(eightWorkers(), true));
         for (std::uint32_t seed = 1; seed <= 300; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 0);
-            ActiveFaults all(eightWorkers(), true);
+            ActiveInterventions all(eightWorkers(), true);
             for (int i = 1; i <= 30; ++i) {
-                for (const FaultInstance& due : all.active()) {
+                for (const InterventionInstance& due : all.active()) {
                     if (due.untilS() <= i) {
                         all.end({due.id}, due.untilS());
                     }
                 }
                 all.apply(anyFault(random), i);
-                ActiveFaults restored = all;
+                ActiveInterventions restored = all;
                 restored.end(activeIdsOf(all), i);
                 QVERIFY2(effectiveSettings(restored) == faultFree, qPrintable(QStringLiteral("seed %1").arg(seed)));
             }
@@ -280,16 +280,16 @@ private Q_SLOTS:
 
     void theMostRecentlyEndedFaultsAreKept()
     {
-        ActiveFaults all(eightWorkers(), false);
-        const std::uint64_t old = all.apply(faultOf(FaultKind::crash, {0}), 0.0).begun.front();
-        for (std::size_t i = 1; i <= ActiveFaults::kMaxEnded + 100; ++i) {
-            all.end(all.apply(faultOf(FaultKind::crash, {1}), double(i)).begun, double(i));
+        ActiveInterventions all(eightWorkers(), false);
+        const std::uint64_t old = all.apply(faultOf(InterventionKind::crash, {0}), 0.0).begun.front();
+        for (std::size_t i = 1; i <= ActiveInterventions::kMaxEnded + 100; ++i) {
+            all.end(all.apply(faultOf(InterventionKind::crash, {1}), double(i)).begun, double(i));
         }
         QCOMPARE(all.end({old}, 1e5).ended, std::vector{old});
         QVERIFY(all.find(old));
         QVERIFY(all.find(old)->endedS == 1e5);
-        all.apply(faultOf(FaultKind::crash, {2}), 2e5);
-        QCOMPARE(all.all().size(), ActiveFaults::kMaxEnded + 1);
+        all.apply(faultOf(InterventionKind::crash, {2}), 2e5);
+        QCOMPARE(all.all().size(), ActiveInterventions::kMaxEnded + 1);
         QVERIFY(all.find(old));
         QVERIFY(!all.find(old + 1));
     }
@@ -299,12 +299,12 @@ private Q_SLOTS:
     {
         for (std::uint32_t seed = 1; seed <= 200; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 2);
-            ActiveFaults all(eightWorkers(), true);
-            ActiveFaults read(eightWorkers(), true);
+            ActiveInterventions all(eightWorkers(), true);
+            ActiveInterventions read(eightWorkers(), true);
             for (int i = 1; i <= 40; ++i) {
                 const double nowS = i / 3.0;
                 std::vector<Event> events;
-                for (const FaultInstance& due : all.active()) {
+                for (const InterventionInstance& due : all.active()) {
                     if (due.untilS() <= nowS) {
                         const auto ended = all.end({due.id}, due.untilS());
                         const std::vector<Event> newEvents = eventsOf(all, ended);
@@ -313,9 +313,10 @@ private Q_SLOTS:
                 }
                 const std::uint32_t what = random.below(8);
                 if (what < 7) {
-                    const Fault fault = anyFault(random);
+                    const Intervention fault = anyFault(random);
                     const auto change = all.apply(fault, nowS);
-                    events.push_back(makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
+                    events.push_back(
+                        makeInterventionBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
                 } else {
                     const auto ended = all.end(activeIdsOf(all), nowS);
                     const std::vector<Event> newEvents = eventsOf(all, ended);
@@ -331,7 +332,7 @@ private Q_SLOTS:
 
     void invalidEventsAreIgnored()
     {
-        ActiveFaults read(eightWorkers(), false);
+        ActiveInterventions read(eightWorkers(), false);
         for (const auto& [kind, subject, detail] :
              std::vector<std::array<const char*, 3>>{{"crash", "99999", R"({"workers":[99999]})"},
                                                      {"crash-end", "3", R"({"workers":[3],"id":7})"},
@@ -348,8 +349,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestActiveFaults)
+QTEST_GUILESS_MAIN(TestActiveInterventions)
 
-}  // namespace test_active_faults
+}  // namespace test_active_interventions
 
-#include "test_active_faults.moc"
+#include "test_active_interventions.moc"
