@@ -92,12 +92,12 @@ QString barSegmentHtml(int widthPercent, const QColor& color)
     return QStringLiteral("<td width='%1%' bgcolor='%2'></td>").arg(QString::number(widthPercent), color.name());
 }
 
-QString missesByKindHtml(const Study& study)
+QString missesByKindHtml(const Study& study, const Review& review)
 {
     constexpr std::size_t kMaxKinds = 6;
     std::vector<KindResult> kinds = missesOnThisNode(study);
     kinds.resize(std::min(kinds.size(), kMaxKinds));
-    if (kinds.empty() || (study.data.goodClass && study.data.classes.size() == 2)) {
+    if (kinds.empty()) {
         return {};
     }
     QString html = QStringLiteral("<b>%1</b>").arg(ReviewScreen::tr("Missed, by kind"));
@@ -106,7 +106,7 @@ QString missesByKindHtml(const Study& study)
         html += QStringLiteral("<table width='100%' cellspacing='0' style='margin-top:6px'><tr><td>%1</td><td "
                                "align='right'>%2</td></tr></table>"
                                "<table width='100%' cellspacing='0' style='font-size:3px'><tr>%3</tr></table>")
-                    .arg(QString::fromStdString(kind.name).toHtmlEscaped(),
+                    .arg(QString::fromStdString(review.titleOf(kind.name)).toHtmlEscaped(),
                          ReviewScreen::tr("%L1 of %L2").arg(qulonglong(kind.missed)).arg(qulonglong(kind.tested)),
                          barSegmentHtml(percent, theme().failed) + barSegmentHtml(100 - percent, theme().grid));
     }
@@ -464,7 +464,7 @@ void ReviewScreen::refresh()
         m_headline->setText(reviewHeadline(study()));
     }
     m_problem->setVisible(!m_problem->text().isEmpty());
-    m_missesByKind->setText(missesByKindHtml(study()));
+    m_missesByKind->setText(missesByKindHtml(study(), *m_review));
     m_caption->setText(caption());
     m_panel->setVisible(hasSamples);
     m_confirm->setVisible(m_images && hasSamples && showsNewSamples);
