@@ -18,7 +18,11 @@ bool isCurveConsistent(const Study& study, const SiteCurve& result, std::size_t 
         return result.curve.empty();
     }
     const bool hasAllPoints = result.curve.size() == study.falseAlarmRates().size();
-    return hasAllPoints && std::ranges::equal(result.mistakes, study.data.sites[site].testSamples, std::less_equal());
+    const auto hasValidRates = [](const OperatingPoint& point) {
+        return std::min(point.error, point.falseAlarms) >= 0.0 && std::max(point.error, point.falseAlarms) <= 1.0;
+    };
+    return hasAllPoints && std::ranges::all_of(result.curve, hasValidRates) &&
+           std::ranges::equal(result.mistakes, study.data.sites[site].testSamples, std::less_equal());
 }
 
 bool isArmConsistent(const Study& study, StudyArm arm)
