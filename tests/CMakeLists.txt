@@ -199,6 +199,7 @@ set_target_properties(no_file_locks PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTOR
 add_dependencies(tests_app_cli no_file_locks)
 gossip_add_tests(bench command gossip_test)
 target_link_libraries(tests_bench PRIVATE gossip_bench)
+add_dependencies(tests_bench gossiplab-bench)
 if(GOSSIP_GUI)
     gossip_test_base(gossip_gui_test OPTIMIZATION -O0 LIBRARIES gossip_ui_shell HEADERS <QtWidgets> <QtCharts>)
     gossip_add_tests(ui gui gossip_gui_test)

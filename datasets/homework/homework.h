@@ -27,8 +27,8 @@ struct Homework {
 /// - Moodle's names, such as "Ada Byron_17_assignsubmission_file", give the student of any file or folder.
 /// - A zip file within a student's zip file is passed over.
 ///
-/// Fails if a path is missing or cannot be listed, or if there is no student. Nothing in a student's files makes it
-/// fail. \param ignored  A file that is left out, such as the grades of an earlier call. May be empty.
+/// Fails if a path is missing or cannot be listed, or if there is no student. No student's file makes it fail.
+/// \param ignored  A file that is left out, such as the grades of an earlier call. May be empty.
 Result<Homework> readHomework(const std::vector<std::string>& paths, const std::string& ignored = {});
 
 }  // namespace gossip::datasets

@@ -63,11 +63,10 @@ public:
     Result<void> correct(std::span<const std::size_t> indices, const std::string& label);
     [[nodiscard]] bool canUndo() const { return !m_history.empty(); }
     Result<void> undo();  ///< Takes back the latest correct() since addNew(), of which there must be one.
-    /// Adds the result of predictFiles(), except for the study's own images. An image that is known gets its new
-    /// answer. Rows get their labels from labelByCells(). Images get theirs from labelByFolders(), but join the next
-    /// study only once correct() has confirmed them. They are shown even if they cannot be stored, because nothing of
-    /// the user's is lost with them. \return The number of images that were skipped, because the study has them
-    /// already.
+    /// Adds the result of predictFiles(), except for the study's own images. A known sample gets its new answer.
+    /// Labels come from labelByCells() or labelByFolders(). Images join the next study only once correct() has
+    /// confirmed them. They are shown even if they cannot be stored, because nothing of the user's is lost with them.
+    /// \return The number of images that were skipped, because the study has them already.
     Result<std::size_t> addNew(PredictedSamples added);
 
 private:
