@@ -188,7 +188,7 @@ void writeImages(const QDir& sites, const QStringList& siteNames)
     };
     for (std::size_t i = 0; i < std::min(kMaxImages, dataset->train.count()); ++i) {
         const auto label = std::size_t(dataset->train.labels[i]);
-        const QString site = siteNames[qsizetype((label == 0 ? i / 7 : label) % 3)];
+        const QString& site = siteNames[qsizetype((label == 0 ? i / 7 : label) % 3)];
         write(dataset->train, i,
               QDir(sites.filePath(site + u'/' + classText(dataset->classNames[label], dataset->classNames))));
     }

@@ -12,6 +12,7 @@
 #include "engine/learning/backbone/patch_gaussian.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/nn/model_catalog.h"
+#include "engine/run/metrics/derived_metrics.h"
 
 #include <algorithm>
 #include <cmath>

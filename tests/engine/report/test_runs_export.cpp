@@ -65,7 +65,7 @@ private Q_SLOTS:
             for (const test::CsvRow& record : records) {
                 QVERIFY(!rows.isEmpty());
                 test::CsvRow row = rows.takeFirst();
-                const QString atStart = probabilities[run.number - 1];
+                const QString& atStart = probabilities[run.number - 1];
                 const bool hasMoved = run.name == "moved" && record["time_s"].toDouble() >= 0.55;
                 QCOMPARE(row.take("run").toInt(), run.number);
                 QCOMPARE(row.take("name").toStdString(), run.name);

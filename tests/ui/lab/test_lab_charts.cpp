@@ -371,8 +371,7 @@ private Q_SLOTS:
         const QList<test::CsvRow> rows = rowsWith(m_rig->runToTheEnd()->folder + "/metrics.csv", "train_loss");
         const std::vector<report::Point> whole = curveOf(losses(), "#1");
         turnWheel(losses(), 0.5, 15);
-        const auto [low, high] = rangeOf(losses());
-        const auto isInView = [low = low, high = high](double x) { return low <= x && x <= high; };
+        const auto isInView = [range = rangeOf(losses())](double x) { return range.first <= x && x <= range.second; };
         const auto timeOf = [](const test::CsvRow& row) { return row["time_s"].toDouble(); };
         const auto recorded = std::ranges::count_if(rows, isInView, timeOf);
         QVERIFY(recorded > 30);
