@@ -3,6 +3,7 @@
 
 #include "ui/common/display_text.h"
 
+#include <QLocale>
 #include <algorithm>
 #include <cmath>
 
