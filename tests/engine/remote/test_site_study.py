@@ -121,7 +121,9 @@ class Studies(unittest.TestCase):
             for test in tests:
                 here, there = (study["arms"][arm][test]["missed"] for study in (several, one))
                 print(f"\n{arm}, {test}: {here['mean']:.3f} missed, and {there['mean']:.3f} on one PC ({there['low']:.3f} to {there['high']:.3f})")
-                self.assertTrue(there["low"] <= here["mean"] <= there["high"], (arm, test, here, there))
+                # A count moves in whole defects, and the interval does not.
+                step = 1 / sum(sum(site["test_samples"]) - site["test_samples"][one["data"]["good_class"]] for site in one["data"]["sites"])
+                self.assertTrue(there["low"] - step < here["mean"] < there["high"] + step, (arm, test, here, there))
 
     def test_tables_agree_with_one_pc_and_every_site_has_its_own_result(self):
         with Cluster("ABC") as c:
