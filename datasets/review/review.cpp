@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/review/review.h"
 
+#include "datasets/inference/predictor.h"
 #include "datasets/review/folder_labels.h"
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/spec/import_spec.h"
@@ -291,8 +292,9 @@ std::string Review::csv(std::span<const std::size_t> indices) const
         if (!each.answer.empty()) {
             score = formatShortest(each.score);
             if (m_data.goodClass) {
-                verdict = each.answer == goodClassOf(m_data) ? "OK" : "NG";
-                verdict += each.warning.text.empty() ? "" : "?";
+                const bool isGood = each.answer == goodClassOf(m_data);
+                verdict = datasets::verdictText(
+                    {.warning = each.warning, .verdict = isGood ? datasets::Verdict::good : datasets::Verdict::defect});
                 threshold = formatShortest(each.threshold);
             }
         }

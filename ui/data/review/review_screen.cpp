@@ -65,8 +65,8 @@ QString trialHeadline(const Review& review, const StudyData& data)
 {
     const RepeatComparison::Counts trial = review.trial();
     QStringList counts;
-    if (data.goodClass && review.newVerdicts().judged > 0) {
-        const Review::Verdicts verdicts = review.newVerdicts();
+    const Review::Verdicts verdicts = data.goodClass ? review.newVerdicts() : Review::Verdicts();
+    if (verdicts.judged > 0) {
         counts << ReviewScreen::tr("%L1 of %L2 are NG").arg(verdicts.rejected).arg(verdicts.judged);
     }
     if (trial.defects > 0) {
