@@ -24,11 +24,6 @@ constexpr std::size_t kMaxFilesOfClass = 100'000;
 constexpr std::size_t kMaxFilesOfStudent = 1'000;
 constexpr std::uint64_t kMaxStudentZipBytes = 64'000'000;
 
-Error tooLargeError(std::uint64_t maxBytes)
-{
-    return error(GOSSIP_TEXT("it is larger than %1 bytes"), {formatCount(maxBytes)});
-}
-
 /// Writes each byte that is not printable ASCII as in a web address.
 std::string withEscapedBytes(const std::string& name)
 {
@@ -79,7 +74,7 @@ HandedInFile fileOnDisk(const fs::path& location, const fs::path& shown, const f
         file.read = [location](std::uint64_t maxBytes) -> Result<FileContent> {
             std::error_code unreadable;  // Reading the file gives the better error.
             if (fs::file_size(location, unreadable) > maxBytes && !unreadable) {
-                return tooLargeError(maxBytes);
+                return fileTooLargeError(maxBytes);
             }
             return readSourceFile(location.string());
         };
@@ -141,7 +136,7 @@ HandedInFiles filesOfArchive(std::unique_ptr<ZipArchive> archive, std::shared_pt
         if (!file.isFolder && !entry.isLink) {
             file.read = [source, i, size = entry.size](std::uint64_t maxBytes) -> Result<FileContent> {
                 if (size > maxBytes) {
-                    return tooLargeError(maxBytes);
+                    return fileTooLargeError(maxBytes);
                 }
                 return source->archive->read(i);
             };

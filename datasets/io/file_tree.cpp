@@ -3,6 +3,7 @@
 
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/text/format.h"
 
 #include <algorithm>
 #include <optional>
@@ -55,9 +56,9 @@ void removeResultFolders(FileListing& listing)
 
 }  // namespace
 
-Error fileTooLargeError()
+Error fileTooLargeError(std::uint64_t maxBytes)
 {
-    return error(GOSSIP_TEXT("it is larger than %1 bytes"), {std::to_string(kMaxSourceFileBytes)});
+    return error(GOSSIP_TEXT("it is larger than %1 bytes"), {formatCount(maxBytes)});
 }
 
 Error tooManyFilesError()

@@ -88,8 +88,8 @@ private:
 /// Reads a whole file. The error message does not include the file name.
 Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path);
 
-/// Returns the error for a file larger than kMaxSourceFileBytes. The message does not include the file name.
-Error fileTooLargeError();
+/// Returns the error for a file larger than \p maxBytes. The message does not include the file name.
+Error fileTooLargeError(std::uint64_t maxBytes = kMaxSourceFileBytes);
 
 /// Returns the error for a source with more than kMaxEntries files.
 Error tooManyFilesError();

@@ -125,6 +125,12 @@ Result<StudyOffer> DataSession::offer() const
     return Error();
 }
 
+bool DataSession::offerNeedsBackbone() const
+{
+    const Result<StudyOffer> offered = offer();
+    return offered && offered->needsBackbone();
+}
+
 void DataSession::forgetOffer()
 {
     m_request = NoRequest();
@@ -218,7 +224,7 @@ Result<StudyOffer> DataSession::makeOffer(const std::vector<std::string>& pcs)
 /// Returns true if the offer that is shown needs a backbone, which the checked data can use but do not use yet.
 bool DataSession::shouldSwitchToBackbone() const
 {
-    const bool isBackboneAskedFor = step() == Step::consent && offer() && offer()->needsBackbone();
+    const bool isBackboneAskedFor = step() == Step::consent && offerNeedsBackbone();
     const bool canChangeData = m_import.isReady() && !m_study.isActive();
     if (!isBackboneAskedFor || !canChangeData || !m_import.requested().model.backbone.empty()) {
         return false;
@@ -228,7 +234,7 @@ bool DataSession::shouldSwitchToBackbone() const
 
 bool DataSession::lacksBackbone() const
 {
-    return offer() && offer()->needsBackbone() && !isBackboneInstalled(kDefaultBackbone);
+    return offerNeedsBackbone() && !isBackboneInstalled(kDefaultBackbone);
 }
 
 void DataSession::askOtherPcs()

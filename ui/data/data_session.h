@@ -75,6 +75,7 @@ private:
     };
     using Request = std::variant<NoRequest, OwnRequest, LeadersRequest>;
 
+    [[nodiscard]] bool offerNeedsBackbone() const;
     void forgetOffer();
     void followPcs();
     bool noteApproval();

@@ -102,10 +102,8 @@ public:
     /// Returns the latest measurements, also while the run awaitsCurves. The traffic includes the upload().
     [[nodiscard]] MetricsRow totals() const;
     [[nodiscard]] double totalSeconds() const { return totals().timeS + upload().seconds; }
-    [[nodiscard]] bool hasStarted() const
-    {
-        return m_latest.status.interventions != nullptr;
-    }  ///< True after one update.
+    /// Returns true after the first update.
+    [[nodiscard]] bool hasStarted() const { return m_latest.status.interventions != nullptr; }
     [[nodiscard]] const LabMoment& latest() const { return m_latest; }
     /// Returns the run as it was at \p timeS, with the last measurements that had been taken by then.
     [[nodiscard]] LabMoment momentAt(double timeS) const;

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/ping_output.h"
+#include "tests/fuzz/fuzz_target.h"
+
+#include <cmath>
+
+using namespace gossip;
+
+std::vector<QByteArray> fuzz::seeds()
+{
+    return {"Sent = 157, Received = 156, Lost = 1 (0% loss),\r\nMinimum = 21ms, Maximum = 35ms, Average = 24ms",
+            "300 packets transmitted, 294 received, +2 errors, 2% packet loss, time 299410ms\n"
+            "rtt min/avg/max/mdev = 60,112/61,204/70,001/0,902 ms"};
+}
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
+{
+    const Result<PingSummary> summary = readPingOutput(std::string(data, data + size));
+    if (!summary) {
+        fuzz::mustBeOneSentence(summary.error().message);
+        return 0;
+    }
+    fuzz::must(std::isfinite(summary->roundTripMs));
+    fuzz::must(summary->roundTripMs >= 0.0);
+    if (summary->counts) {
+        fuzz::must(summary->counts->lost >= 0);
+        fuzz::must(summary->counts->lost < summary->counts->sent);
+    }
+    return 0;
+}
