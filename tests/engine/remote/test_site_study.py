@@ -15,7 +15,6 @@ from lan import Cluster, needs_lines, rows, until
 PRETRAINED = pathlib.Path(__file__).resolve().parents[3] / "build/pretrained"
 needs_backbone = unittest.skipUnless("CI" in os.environ or any(PRETRAINED.glob("*/models/dinov2-small.safetensors")),
                                      "the pretrained weights are not installed")
-SIDE = 16
 DEFECTS = {"A": ("scratch", 2), "B": ("scratch", 7), "C": ("dent", 12)}  # The class and the first of its striped rows.
 GAUSSIAN = "mean", "deviation", "heat_gain", "heat_offset"
 
@@ -42,7 +41,7 @@ def write_tables(c, has_test_set=False):
     (c.home("one") / "all.csv").write_text("\n".join(joined))
 
 
-def write_images(c, good=30, defects=15):
+def write_images(c, good=30, defects=15, side=16):
     """Writes noisy images for each site, and all of them for the PC "one". Returns each site's pixels.
 
     Each site has its defects in other rows. A defect keeps the mean brightness, which would give it away at any site.
@@ -53,9 +52,9 @@ def write_images(c, good=30, defects=15):
         for name, count in ("good", good), (defect, defects):
             (folder / name).mkdir(parents=True)
             for _ in range(count):
-                stripes = [(-70, 70)[i % 2] if name == defect and 0 <= i // SIDE - row < 2 else 0 for i in range(SIDE * SIDE)]
+                stripes = [(-70, 70)[i % 2] if name == defect and 0 <= i // side - row < 2 else 0 for i in range(side * side)]
                 images.setdefault(site, []).append(bytes(chance.randrange(70, 186) + stripe for stripe in stripes))
-                (folder / name / f"canary{chance.getrandbits(40):x}.pgm").write_bytes(b"P5 %d %d 255\n" % (SIDE, SIDE) + images[site][-1])
+                (folder / name / f"canary{chance.getrandbits(40):x}.pgm").write_bytes(b"P5 %d %d 255\n" % (side, side) + images[site][-1])
         shutil.copytree(folder, c.home("one") / "all" / site)
         c.environments[site] = c.environments["one"] = {"XDG_DATA_DIRS": str(PRETRAINED)}
     return images
@@ -121,9 +120,7 @@ class Studies(unittest.TestCase):
             for test in tests:
                 here, there = (study["arms"][arm][test]["missed"] for study in (several, one))
                 print(f"\n{arm}, {test}: {here['mean']:.3f} missed, and {there['mean']:.3f} on one PC ({there['low']:.3f} to {there['high']:.3f})")
-                # A count moves in whole defects, and the interval does not.
-                step = 1 / sum(sum(site["test_samples"]) - site["test_samples"][one["data"]["good_class"]] for site in one["data"]["sites"])
-                self.assertTrue(there["low"] - step < here["mean"] < there["high"] + step, (arm, test, here, there))
+                self.assertTrue(there["low"] <= here["mean"] <= there["high"], (arm, test, here, there))
 
     def test_tables_agree_with_one_pc_and_every_site_has_its_own_result(self):
         with Cluster("ABC") as c:
@@ -178,7 +175,8 @@ class Studies(unittest.TestCase):
     @needs_backbone
     def test_images_agree_with_one_pc_and_stay_at_their_sites(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES) as c:
-            images, packets = write_images(c), []
+            # Smaller images give a lone site too few patches for its Gaussian, and it would miss nearly every defect.
+            images, packets = write_images(c, side=32), []
             if c.switch:
                 c.switch.capture = packets
             begin_study(c)
