@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Runs named stages, and remembers how each has ended. tests/run.sh includes this file, and defines a function stage_NAME for
 # each name in the array "stages", with underscores for hyphens. Results and logs are kept in $stage_folder.
 

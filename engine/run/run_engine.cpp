@@ -257,7 +257,8 @@ Result<void> RunEngine::writeEvents()
     return writeManualInterventions();
 }
 
-/// Adds the faults that the user has injected or ended to scenario.json, so that the file still reproduces this run.
+/// Adds the faults that the user has injected or ended to scenario.json and the models, so that both reproduce this
+/// run.
 Result<void> RunEngine::writeManualInterventions()
 {
     if (m_writtenManualChanges == m_interventionHistory.manualChanges()) {
@@ -270,6 +271,7 @@ Result<void> RunEngine::writeManualInterventions()
     if (!document) {  // A program can post faults that no scenario can express. That is no reason to end its run.
         return {};
     }
+    m_models.setInterventions(repeated.interventions);
     return m_folder->writeScenario(*document);
 }
 

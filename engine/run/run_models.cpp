@@ -125,6 +125,12 @@ void RunModels::setShared(SharedModel shared)
     m_shared = std::move(shared);
 }
 
+void RunModels::setInterventions(std::vector<Intervention> schedule)
+{
+    const Lock lock(m_mutex);
+    m_interventions = std::move(schedule);
+}
+
 Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
 {
     if (choice.worker >= m_group.workers()) {
@@ -369,8 +375,10 @@ TrainedModel RunModels::describe(ModelChoice choice) const
 void RunModels::setOrigin(ModelChoice choice, TrainedModel& model) const
 {
     const Dataset& dataset = *m_setup.data->dataset;
+    Scenario scenario = m_setup.scenario;
     {
         const Lock lock(m_mutex);
+        scenario.interventions = m_interventions;
         if (m_shared) {
             if (dataset.backbone) {
                 model.patches()->pixelStatistics = m_shared->pixelStatistics;
@@ -387,7 +395,7 @@ void RunModels::setOrigin(ModelChoice choice, TrainedModel& model) const
     }
     model.origin.trainedImages = trainedImages(m_setup.initial, dataset);
     // Models get shared, so store only the last component of each path rather than the author's folders.
-    model.origin.provenance = provenanceJson(withoutFolders(m_setup.scenario), {});
+    model.origin.provenance = provenanceJson(withoutFolders(scenario), {});
 }
 
 }  // namespace gossip

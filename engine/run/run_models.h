@@ -32,6 +32,8 @@ public:
     {}
 
     void setShared(SharedModel shared);
+    /// From now on, the models name \p schedule as their scenario's, because the user has added to it.
+    void setInterventions(std::vector<Intervention> schedule);
     /// Fails if there is no such model in this process.
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;
     /// Returns nullopt if there is no network, the workers train alone or no model is left.
@@ -68,6 +70,7 @@ private:
     const Recorder& m_recorder;
     mutable Mutex m_mutex;
     std::optional<SharedModel> m_shared GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<Intervention> m_interventions GOSSIP_GUARDED_BY(m_mutex) = m_setup.scenario.interventions;
 };
 
 }  // namespace gossip

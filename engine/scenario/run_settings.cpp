@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 
 namespace gossip {
@@ -150,7 +151,7 @@ std::vector<std::string> distinguishingSettings(const RunSettings& run, const st
 {
     std::vector<const RunSettings*> lookAlikes = runs;
     std::vector<std::string> unusualKeys;
-    std::vector<std::string> commonKeys;
+    std::optional<std::string> lastTellingKey;
     for (const std::string& key : differing) {
         if (!run.contains(key)) {
             continue;
@@ -160,14 +161,15 @@ std::vector<std::string> distinguishingSettings(const RunSettings& run, const st
             return other->contains(key) && other->at(key) != value;
         };
         const bool tellsApart = std::erase_if(lookAlikes, hasOtherValue) > 0;
-        if (isMostCommonValue(runs, key, value)) {
-            commonKeys.push_back(key);
-        } else if (tellsApart || contains(mainSettings(), key)) {
+        if (tellsApart) {
+            lastTellingKey = key;
+        }
+        if (!isMostCommonValue(runs, key, value) && (tellsApart || contains(mainSettings(), key))) {
             unusualKeys.push_back(key);
         }
     }
-    if (unusualKeys.empty() && !commonKeys.empty()) {
-        return {commonKeys.front()};
+    if (unusualKeys.empty() && lastTellingKey) {
+        return {*lastTellingKey};
     }
     return unusualKeys;
 }

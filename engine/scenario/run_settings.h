@@ -40,7 +40,8 @@ const std::vector<std::string>& mainSettings();
 std::vector<std::string> differingSettings(const std::vector<const RunSettings*>& runs);
 
 /// Returns the \p differing keys that name \p run among the \p runs: its unusual mainSettings(), and as few others as
-/// it takes to tell it apart. The most common value of a key goes without saying, unless nothing else can be said.
+/// it takes to tell it apart. The most common value of a key goes without saying. A run with only such values is named
+/// by the key that tells it from the run that is most like it.
 /// \param differing  The differingSettings() of \p runs.
 std::vector<std::string> distinguishingSettings(const RunSettings& run, const std::vector<const RunSettings*>& runs,
                                                 const std::vector<std::string>& differing);

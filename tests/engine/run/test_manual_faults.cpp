@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/intervention_history.h"
+#include "engine/scenario/provenance.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"
@@ -105,6 +106,24 @@ private Q_SLOTS:
         for (const auto& [name, content] : curvesIn(folder)) {
             QVERIFY2(repeated.at(name) == content, name.c_str());
         }
+    }
+
+    void theModelNamesThem()
+    {
+        const ScenarioDocument document =
+            documentFrom("{}", {"dataset.id=stripes", "clock=simulated", "stop.seconds=1", "workers.step_ms=100"});
+        const QTemporaryDir dir;
+        const std::string folder = dir.filePath("run").toStdString();
+        const auto run = startRun(document.scenario(), {.folder = folder, .horizonS = 0.0, .document = document});
+        run->runUntil(0.5);
+        run->post(faultOf(InterventionKind::crash, {1}));
+        run->runUntil(2.0);
+        run->wait();
+
+        const std::optional<Scenario> named = scenarioInProvenance(run->trainedModel({})->origin.provenance);
+        QVERIFY(named);
+        QCOMPARE(named->interventions.size(), std::size_t(1));
+        QVERIFY(named->interventions == readFolderScenario(folder)->interventions);
     }
 
     void aResumedRunKeepsThemAndItsDocument()

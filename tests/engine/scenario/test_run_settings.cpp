@@ -92,8 +92,19 @@ private Q_SLOTS:
         const RunSettings base = {{"a", "1"}, {"b", "1"}};
         const RunSettings otherA = {{"a", "2"}, {"b", "1"}};
         const RunSettings otherB = {{"a", "1"}, {"b", "2"}};
-        QCOMPARE(labelsOf({base, otherA, otherB}), std::vector<Keys>({{"a"}, {"a"}, {"b"}}));
+        QCOMPARE(labelsOf({base, otherA, otherB}), std::vector<Keys>({{"b"}, {"a"}, {"b"}}));
         QCOMPARE(labelsOf({base, base}), std::vector<Keys>(2));
+    }
+
+    void theMostUsualRunIsNamedByWhatWasChanged()
+    {
+        const RunSettings first = {{"protocol.id", "gosgd"}, {"workers.count", "3"}, {"protocol.probability", "0.5"}};
+        const RunSettings rival = {{"protocol.id", "isolated"}, {"workers.count", "3"}};
+        const RunSettings second = {{"protocol.id", "gosgd"}, {"workers.count", "3"}, {"protocol.probability", "0.1"}};
+        const RunSettings third = {{"protocol.id", "gosgd"}, {"workers.count", "6"}, {"protocol.probability", "0.1"}};
+        QCOMPARE(labelsOf({first, rival, second, third}),
+                 std::vector<Keys>(
+                     {{"protocol.probability"}, {"protocol.id"}, {"protocol.probability"}, {"workers.count"}}));
     }
 
     void aLabelLeavesOutWhatAnEarlierKeyHasSettled()

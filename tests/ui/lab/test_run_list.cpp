@@ -103,6 +103,16 @@ private Q_SLOTS:
         QVERIFY2(!shared.contains("workers"), qPrintable(shared));
     }
 
+    void theLineBelowTheListNamesANetworkThatIsNotPerfect()
+    {
+        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Packet loss"), Qt::Key_Right);
+        m_rig->choose("Race against", "Local only");
+        m_rig->runToTheEnd();
+        const QString shared = m_rig->text().split(u'\n').filter("The same in").value(0);
+        QVERIFY2(shared.contains("packet loss"), qPrintable(shared));
+        QVERIFY2(!shared.contains("unlimited"), qPrintable(shared));
+    }
+
     void aSettingWithoutEffectNamesNoRun()
     {
         m_rig->choose("Race against", "Local only");

@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/scenario/effective_settings.h"
+#include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 #include "engine/scenario/model_label.h"
 #include "ui/common/display_text.h"
@@ -62,6 +63,17 @@ QString RunComparison::sharedSettings() const
         const auto hasKey = [&key](const LabRunPtr& run) { return run->settings().contains(key); };
         if (!m_runs.empty() && std::ranges::all_of(m_runs, hasKey) && std::ranges::count(m_differingKeys, key) == 0) {
             phrases << phrase(*m_runs.front(), key);
+        }
+    }
+    // A perfect network goes without saying, and a run without communication has none.
+    for (const std::string key :
+         {"network.latency_ms", "network.packet_loss", "network.loss", "network.bandwidth_mbps"}) {
+        const auto isAffected = [&key](const LabRunPtr& run) {
+            return run->settings().contains(key) && run->settings().at(key) != fieldValue(Scenario(), key);
+        };
+        const auto affected = std::ranges::find_if(m_runs, isAffected);
+        if (affected != m_runs.end() && std::ranges::count(m_differingKeys, key) == 0) {
+            phrases << phrase(**affected, key);
         }
     }
     return joinedDifferences(phrases);

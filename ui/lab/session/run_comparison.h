@@ -21,7 +21,7 @@ public:
     [[nodiscard]] const std::vector<std::string>& differingKeys() const { return m_differingKeys; }
     /// Names \p run by the name that it was given, or else by what tells it from the others, such as "32 workers".
     [[nodiscard]] QString label(const LabRun& run) const;
-    /// Lists the main settings that all runs share. It is empty without runs.
+    /// Lists the main settings and the network that all runs share. It is empty without runs.
     [[nodiscard]] QString sharedSettings() const;
 
     static QString title(const std::string& key);
