@@ -123,6 +123,12 @@ class TestSetupJourneys : public QObject {
             return lab.runInProgress() && lab.runInProgress()->latest().status.steps > 0;
         };
         QTRY_VERIFY2_WITH_TIMEOUT(hasStepped() || !failed.isEmpty(), story(), user::kPatienceMs);
+        // The Lab can refuse too many workers in advance only once it has loaded the data. Until then, Start does.
+        constexpr int kImportedTrainingImages = 47;
+        if (!failed.isEmpty() && !wanted.dataset.path.empty() && wanted.workers.count > kImportedTrainingImages) {
+            QVERIFY2(failed.front().front().toString().contains("use fewer workers"), story());
+            return;
+        }
         QVERIFY2(failed.isEmpty(), story() + failed.value(0).value(0).toByteArray());
         const std::vector<LabRunPtr> runs = lab.history().shownRuns();
         QCOMPARE(runs.front()->scenario.protocol.id, wanted.protocol.id);

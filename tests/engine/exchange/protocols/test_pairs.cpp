@@ -96,7 +96,7 @@ Scenario randomNetwork(std::uint64_t seed)
     scenario.network.latencyMs = random.below(4) == 0 ? 0.0 : std::pow(10.0, 2.0 * random.uniform());
     scenario.network.jitterMs = random.below(4) == 0 ? 0.0 : 2.0 * scenario.network.latencyMs;
     scenario.network.loss = random.below(3) == 0 ? 0.0 : 0.5 * random.uniform();
-    scenario.network.bandwidthMbps = random.below(3) == 0 ? 0.05 : 0.0;  // 12 ms a message
+    scenario.network.bandwidthMbps = random.below(3) == 0 ? 0.25 : 0.0;  // A message with its headers takes 12 ms.
     return *checkScenario(scenario);
 }
 
