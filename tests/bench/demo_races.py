@@ -3,7 +3,7 @@
 """Measures the races that the guided demo shows, and writes resources/demo/races.json.
 
 Each protocol is tuned by `compare --tune`, and then races with 20 other seeds. Comparisons that OUT already holds are resumed
-or only read.
+or only read. The bundled file keeps the settings of an earlier, longer search, because they are faster for three of the four protocols.
 """
 
 import argparse
@@ -67,12 +67,16 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
+    parser.add_argument("--keep-settings", action="store_true", help="race with the settings of races.json instead of tuning")
     arguments = parser.parse_args()
     races = {}
     for name, network in NETWORKS.items():
-        fixed = network + TIMEOUTS
-        tuned = tuned_settings(arguments.cli, fixed, arguments.out / f"{name}-tuning")
-        races[name] = measure(arguments.cli, fixed + tuned, arguments.out / name)
+        if arguments.keep_settings:
+            settings = json.loads(RACES.read_text())[name]["set"]
+        else:
+            fixed = network + TIMEOUTS
+            settings = fixed + tuned_settings(arguments.cli, fixed, arguments.out / f"{name}-tuning")
+        races[name] = measure(arguments.cli, settings, arguments.out / name)
     # Each curve stays on one line.
     RACES.write_text(re.sub(r"(?<=[\[\d\]])(,?)\n {10,}", r"\1", json.dumps(races, indent=2)) + "\n")
 

@@ -79,7 +79,7 @@ def assert_has_model(c, site):
 
 
 def study_on(link):
-    """Returns the result of a study of tables, its duration, and the bytes that TCP has carried."""
+    """Returns the result of a study of tables, its duration, and the bytes of its TCP packets with all their headers."""
     with Cluster("ABC", lines=True) as c:
         write_tables(c)
         c.switch.capture = []
@@ -96,8 +96,8 @@ def study_on(link):
 
         until(has_ended, "the end of the study", 600)
         seconds = time.monotonic() - began
-        payloads = [len(packet) - 34 - 4 * (packet[46] >> 4) for packet in c.switch.capture if packet[12:15] == lan.IPV4 and packet[23] == lan.TCP]
-        return study_results(c), seconds, sum(payloads)
+        sizes = [len(packet) for packet in c.switch.capture if packet[12:15] == lan.IPV4 and packet[23] == lan.TCP]
+        return study_results(c), seconds, sum(sizes)
 
 
 class BadLinks(unittest.TestCase):
@@ -110,8 +110,7 @@ class BadLinks(unittest.TestCase):
         for link, (study, seconds, carried) in results.items():
             print(f"\n{link}: {seconds:.0f} s, {missed(study)['mean']:.3f} missed, {study['measured_bytes']:.0f} of {carried} bytes")
             self.assertAlmostEqual(missed(study)["mean"], undisturbed["mean"], delta=(undisturbed["high"] - undisturbed["low"]) / 4)
-            # The framing and the encryption of such tiny messages take about as much as the messages.
-            self.assertTrue(carried / 3 < study["measured_bytes"] < carried)
+            self.assertAlmostEqual(study["measured_bytes"] / carried, 1, delta=0.25)
 
     @needs_lines
     def test_a_distant_pc_is_neither_called_disconnected_nor_blamed_on_a_firewall(self):
