@@ -242,7 +242,8 @@ class Attacks(unittest.TestCase):
             before, proxy.is_lasting, proxy.mischief = c.descriptors("A"), True, lambda data: data + data
             until(lambda: proxy.acts >= 20, "the replays")
             c.kill("B")
-            until(lambda: c.descriptors("A") <= before, "the stuck connections to be freed")
+            of_member, tolerated = 2, 3  # The second is kMaxStuckConnections.
+            until(lambda: c.descriptors("A") <= before - of_member + tolerated, "the stuck connections to be freed")
             c.alive("A", 3)
 
     def test_idle_connections_neither_hide_the_leader_nor_use_up_its_descriptors(self):
