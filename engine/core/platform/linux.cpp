@@ -353,7 +353,11 @@ SystemMemory systemMemory()
 
 void releaseFreedMemory()
 {
+    // A sanitizer replaces glibc's allocator. This call would then initialize it, and two threads that do so at once
+    // crash.
+#ifndef GOSSIP_SANITIZERS
     ::malloc_trim(0);
+#endif
 }
 
 std::optional<std::uint64_t> userThreadLimit()
