@@ -371,7 +371,8 @@ TrainedModel RunModels::describe(ModelChoice choice) const
     return model;
 }
 
-/// Sets what \p model was trained on and how. In a distributed run, that is what all processes have agreed on.
+/// Sets what \p model was trained on and how. In a distributed run, that is what all processes agreed on at the start.
+/// Their files must be identical, so those lack the user's faults, which reach each PC at another time or not at all.
 void RunModels::setOrigin(ModelChoice choice, TrainedModel& model) const
 {
     const Dataset& dataset = *m_setup.data->dataset;

@@ -32,7 +32,8 @@ public:
     {}
 
     void setShared(SharedModel shared);
-    /// From now on, the models name \p schedule as their scenario's, because the user has added to it.
+    /// From now on, the models name \p schedule as their scenario's, because the user has added to it. It has no
+    /// effect on the models of a distributed run.
     void setInterventions(std::vector<Intervention> schedule);
     /// Fails if there is no such model in this process.
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;

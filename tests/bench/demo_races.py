@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures the races that the guided demo shows, and writes resources/demo/races.json.
 
-Each protocol is tuned by `compare --tune`, and then races with 20 other seeds. Comparisons that OUT already holds are resumed
-or only read. The bundled file keeps the settings of an earlier, longer search, because they are faster for three of the four protocols.
+Each protocol is tuned by `compare --tune`. A search can miss the best settings, so those in races.json stay if they do better
+on the seeds of the search. The races then use 20 other seeds. Comparisons that OUT already holds are resumed or only read.
 """
 
 import argparse
@@ -12,7 +12,7 @@ import json
 import re
 from pathlib import Path
 
-from tuned import SEEDS, best_points, compare, values_of
+from tuned import SEEDS, best_points, compare, rank, values_of
 
 RACES = Path(__file__).resolve().parents[2] / "resources/demo/races.json"
 NETWORKS = {"with_loss": ["network.latency_ms=150", "network.packet_loss=0.007", "stop.seconds=30"],
@@ -23,6 +23,8 @@ VARIANT = "update-gossip"
 RIVALS = ["allreduce", "local-sgd"]
 # The rivals always have a timeout, so that they survive a cut.
 TIMEOUTS = [f"protocol_overrides.{rival}.timeout_s=4" for rival in RIVALS]
+PROTOCOLS = [GOSSIP, *RIVALS, VARIANT]
+TUNING_SEEDS = list(range(1, 11))
 
 
 def comparison(settings, protocols):
@@ -35,9 +37,24 @@ def race(cli, settings, protocols, folder):
 
 def tuned_settings(cli, network, folder):
     """Returns the fastest values of all protocols as overrides."""
-    rows = best_points(cli, comparison(network, [GOSSIP, *RIVALS, VARIANT]), folder)
+    rows = best_points(cli, comparison(network, PROTOCOLS), folder, len(TUNING_SEEDS))
     return [f"protocol_overrides.{row['protocol']}.{key.split('.')[1]}={json.dumps(value)}"
             for row in rows for key, value in values_of(row).items() if key != "protocol.id"]
+
+
+def best_settings(cli, fixed, earlier, folder):
+    """Returns the `fixed` settings and, for each protocol, the better of its `earlier` and its newly tuned overrides."""
+    candidates = {"earlier": [setting for setting in earlier if setting not in fixed],
+                  "tuned": tuned_settings(cli, fixed, folder / "search")}
+    ranks = {}
+    for name, overrides in candidates.items():
+        result = compare(cli, {**comparison(fixed + overrides, PROTOCOLS), "seeds": TUNING_SEEDS}, folder / name)
+        ranks |= {(row["protocol"], name): rank(row) for row in result["variants"]}
+    settings = list(fixed)
+    for protocol in PROTOCOLS:
+        better = "tuned" if ranks[protocol, "tuned"] < ranks[protocol, "earlier"] else "earlier"
+        settings += [setting for setting in candidates[better] if setting.startswith(f"protocol_overrides.{protocol}.")]
+    return settings
 
 
 def measure(cli, settings, folder):
@@ -67,15 +84,11 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
-    parser.add_argument("--keep-settings", action="store_true", help="race with the settings of races.json instead of tuning")
     arguments = parser.parse_args()
     races = {}
     for name, network in NETWORKS.items():
-        if arguments.keep_settings:
-            settings = json.loads(RACES.read_text())[name]["set"]
-        else:
-            fixed = network + TIMEOUTS
-            settings = fixed + tuned_settings(arguments.cli, fixed, arguments.out / f"{name}-tuning")
+        earlier = json.loads(RACES.read_text())[name]["set"]
+        settings = best_settings(arguments.cli, network + TIMEOUTS, earlier, arguments.out / f"{name}-tuning")
         races[name] = measure(arguments.cli, settings, arguments.out / name)
     # Each curve stays on one line.
     RACES.write_text(re.sub(r"(?<=[\[\d\]])(,?)\n {10,}", r"\1", json.dumps(races, indent=2)) + "\n")

@@ -19,14 +19,16 @@ def compare(cli, comparison, folder):
     return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
 
 
+def rank(row):
+    """Returns a key that sorts the rows of a result by how often they reach the target, how fast, and how accurate they end."""
+    return -row["reached"], row["time_to_target_s"] or 0, -(row["score"] or 0)
+
+
 def best_points(cli, comparison, folder, seeds=10):
     """Returns each variant's best finalist of `compare --tune`, with the seeds 1 to `seeds`: the fastest, or else the most accurate.
 
     The search itself recommends less traffic at up to a tenth more time, which would handicap a protocol in a race.
     """
-    def rank(point):
-        return -point["reached"], point["time_to_target_s"] or 0, -(point["score"] or 0)
-
     search = compare(cli, {**comparison, "seeds": list(range(1, seeds + 1)), "tune": True}, folder)
     return [min((point for point in search["points"] if point["variant"] == variant["variant"]), key=rank)
             for variant in search["variants"]]

@@ -123,12 +123,6 @@ class TestSetupJourneys : public QObject {
             return lab.runInProgress() && lab.runInProgress()->latest().status.steps > 0;
         };
         QTRY_VERIFY2_WITH_TIMEOUT(hasStepped() || !failed.isEmpty(), story(), user::kPatienceMs);
-        // The Lab can refuse too many workers in advance only once it has loaded the data. Until then, Start does.
-        constexpr int kImportedTrainingImages = 47;
-        if (!failed.isEmpty() && !wanted.dataset.path.empty() && wanted.workers.count > kImportedTrainingImages) {
-            QVERIFY2(failed.front().front().toString().contains("use fewer workers"), story());
-            return;
-        }
         QVERIFY2(failed.isEmpty(), story() + failed.value(0).value(0).toByteArray());
         const std::vector<LabRunPtr> runs = lab.history().shownRuns();
         QCOMPARE(runs.front()->scenario.protocol.id, wanted.protocol.id);
@@ -166,7 +160,7 @@ private Q_SLOTS:
     {
         QFETCH(int, seed);
         QRandomGenerator random{quint32(seed)};
-        m_rig->importTwoSites();
+        m_rig->importTwoSites(/*scale=*/4);  // Each site then has an image for every worker that draw() can give it.
         const QStringList controls = kLaterControls + QStringList{"Data", "Data", "Workers", "Example"};
         for (int run = 0; run < 6 && !QTest::currentTestFailed(); ++run) {
             for (int turn = 0; turn < 6; ++turn) {
@@ -276,6 +270,25 @@ private Q_SLOTS:
         m_rig->choose("Example", "Playground");
         QVERIFY(!tryToMake({"Split", "By site"}));
         QVERIFY2(story().contains("no sites"), story());
+    }
+
+    /// The user's files may change at any time, so only Start knows how many images there are.
+    void startRefusesMoreWorkersThanImportedImagesAndKeepsTheSettings()
+    {
+        m_rig->importTwoSites();
+        QVERIFY(tryToMake({"Data", "parts"}));
+        QVERIFY(tryToMake({"Workers", "60"}));
+        const QStringList before = setup();
+        const QSignalSpy failed(&m_rig->lab().control(), &RunSession::failed);
+        user::click(*m_rig->page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(!failed.isEmpty(), user::kPatienceMs);
+        m_rig->waitForEnd();
+        QVERIFY(failed.front().front().toString().contains("too few for 60 workers"));
+        QCOMPARE(setup(), before);
+        QCOMPARE(m_rig->rows().count(), 0);
+
+        QVERIFY(tryToMake({"Workers", "6"}));
+        verifyThatItTrainsOnAllData();
     }
 
     void importedDataAreOfferedAlsoAfterARestart()

@@ -38,11 +38,6 @@ constexpr int kMaxLabWorkers = 1000;
 
 // The scenario keys that have a slider.
 constexpr auto kTauSliderKey = "protocol.tau";
-constexpr auto kProbabilitySliderKey = "protocol.probability";
-constexpr auto kPacketLossSliderKey = "network.packet_loss";
-constexpr auto kLossSliderKey = "network.loss";
-constexpr auto kLatencySliderKey = "network.latency_ms";
-constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
 
 /// The help of an item. Its tooltip shows that, or else why the item is not offered.
 constexpr int kItemHelpRole = Qt::UserRole + 1;

@@ -439,7 +439,7 @@ void EncryptedMesh::enforceLimits()
     m_accepted.enforceLimits(refused);
 
     // The only way to make ZeroMQ free a stuck connection is to end all accepted ones. Members connect again at once.
-    constexpr std::size_t kMaxStuckConnections = 3;
+    constexpr std::size_t kMaxStuckConnections = 2;
     if (m_accepted.countStuck() > kMaxStuckConnections) {
         m_listener.unbind(std::exchange(m_endpoint, {}));
         m_accepted = {};

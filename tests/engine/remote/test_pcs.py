@@ -193,10 +193,12 @@ class Proxy:
 
     def accept(self):
         while True:
+            member = self.door.accept()[0]
             try:
-                ends = self.door.accept()[0], socket.create_connection(("127.0.0.1", self.port))
-            except OSError:
-                return
+                ends = member, socket.create_connection(("127.0.0.1", self.port))
+            except OSError:  # The leader closes its port for a moment when it frees stuck connections.
+                member.close()
+                continue
             threading.Thread(target=self.carry, args=(*ends, True), daemon=True).start()
             threading.Thread(target=self.carry, args=(*ends[::-1], False), daemon=True).start()
 
@@ -242,8 +244,7 @@ class Attacks(unittest.TestCase):
             before, proxy.is_lasting, proxy.mischief = c.descriptors("A"), True, lambda data: data + data
             until(lambda: proxy.acts >= 20, "the replays")
             c.kill("B")
-            of_member, tolerated = 2, 3  # The second is kMaxStuckConnections.
-            until(lambda: c.descriptors("A") <= before - of_member + tolerated, "the stuck connections to be freed")
+            until(lambda: c.descriptors("A") <= before, "the stuck connections to be freed")
             c.alive("A", 3)
 
     def test_idle_connections_neither_hide_the_leader_nor_use_up_its_descriptors(self):

@@ -80,14 +80,14 @@ public:
     void setWorkers(int count) { user::control<QSpinBox>(*page, QStringLiteral("Workers")).setValue(count); }
 
     /// Imports the folder "parts", with two sites of which only one has dents, and gives the first answer to every
-    /// question.
-    void importTwoSites()
+    /// question. It holds 60 images times \p scale.
+    void importTwoSites(int scale = 1)
     {
         using user_files::images;
         const QString folder = path(QStringLiteral("parts"));
-        user_files::write(folder, images("Nagoya/good", 12, 1) + images("Nagoya/scratch", 10, 2) +
-                                      images("Osaka/good", 14, 3) + images("Osaka/scratch", 11, 4) +
-                                      images("Osaka/dent", 13, 5));
+        user_files::write(folder, images("Nagoya/good", 12 * scale, 1) + images("Nagoya/scratch", 10 * scale, 2) +
+                                      images("Osaka/good", 14 * scale, 3) + images("Osaka/scratch", 11 * scale, 4) +
+                                      images("Osaka/dent", 13 * scale, 5));
         ImportSession& import = sessions->yourData.importSession();
         import.openPath(folder);
         const auto answerUntilDone = [&import] {

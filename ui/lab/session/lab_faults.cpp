@@ -142,16 +142,16 @@ std::optional<Intervention> settingCommand(const Scenario& scenario, const std::
 {
     Intervention command;
     command.kind = InterventionKind::network;
-    if (path == "protocol.probability") {
+    if (path == kProbabilitySliderKey) {
         command.kind = InterventionKind::probability;
         command.probability = initialExchangeProbability(scenario.protocol).value_or(0.0);
-    } else if (path == "network.packet_loss") {
+    } else if (path == kPacketLossSliderKey) {
         command.packetLoss = scenario.network.packetLoss;
-    } else if (path == "network.loss") {
+    } else if (path == kLossSliderKey) {
         command.loss = scenario.network.loss;
-    } else if (path == "network.latency_ms") {
+    } else if (path == kLatencySliderKey) {
         command.latencyMs = scenario.network.latencyMs;
-    } else if (path == "network.bandwidth_mbps") {
+    } else if (path == kBandwidthSliderKey) {
         command.bandwidthMbps = scenario.network.bandwidthMbps;
     } else {
         return std::nullopt;

@@ -14,6 +14,13 @@ namespace gossip::ui {
 
 class RunSession;
 
+// The scenario keys that can change during a run.
+inline constexpr auto kProbabilitySliderKey = "protocol.probability";
+inline constexpr auto kPacketLossSliderKey = "network.packet_loss";
+inline constexpr auto kLossSliderKey = "network.loss";
+inline constexpr auto kLatencySliderKey = "network.latency_ms";
+inline constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
+
 /// Returns the command that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
 /// cannot change during a run.
 std::optional<Intervention> settingCommand(const Scenario& scenario, const std::string& path);

@@ -20,7 +20,8 @@ constexpr auto kRuleDraftKey = "rule/draft";
 constexpr auto kIsRuleEditedKey = "rule/edited";
 constexpr auto kRuleVersionsKey = "rule/versions";
 constexpr qsizetype kMaxRuleVersions = 100;
-constexpr qsizetype kMaxRuleFileName = 80;  // With a number, it must fit NamedRule::name.
+constexpr int kMaxRuleNumber = 1'000'000'000;  // The next number must not overflow, whatever the settings hold.
+constexpr qsizetype kMaxRuleFileName = 80;     // With a number, it must fit NamedRule::name.
 
 }  // namespace
 
@@ -129,8 +130,8 @@ std::vector<RuleVersion> RuleSession::versions()
     std::vector<RuleVersion> found;
     for (const QVariant& entry : QSettings().value(kRuleVersionsKey).toList()) {
         const QStringList parts = entry.toStringList();
-        found.push_back(
-            {.text = parts.value(0).toStdString(), .number = parts.value(1).toInt(), .file = parts.value(2)});
+        const int number = std::min(parts.value(1).toInt(), kMaxRuleNumber);
+        found.push_back({.text = parts.value(0).toStdString(), .number = number, .file = parts.value(2)});
     }
     return found;
 }

@@ -9,6 +9,7 @@
 #include "engine/scenario/model_label.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/run_texts.h"
 
 #include <QFileInfo>
@@ -66,14 +67,15 @@ QString RunComparison::sharedSettings() const
         }
     }
     // A perfect network goes without saying, and a run without communication has none.
-    for (const std::string key :
-         {"network.latency_ms", "network.packet_loss", "network.loss", "network.bandwidth_mbps"}) {
-        const auto isAffected = [&key](const LabRunPtr& run) {
-            return run->settings().contains(key) && run->settings().at(key) != fieldValue(Scenario(), key);
+    const Scenario defaults;
+    for (const std::string key : {kLatencySliderKey, kPacketLossSliderKey, kLossSliderKey, kBandwidthSliderKey}) {
+        const std::string perfectValue = fieldValue(defaults, key);
+        const auto isImpaired = [&](const LabRunPtr& run) {
+            return run->settings().contains(key) && run->settings().at(key) != perfectValue;
         };
-        const auto affected = std::ranges::find_if(m_runs, isAffected);
-        if (affected != m_runs.end() && std::ranges::count(m_differingKeys, key) == 0) {
-            phrases << phrase(**affected, key);
+        const auto impaired = std::ranges::find_if(m_runs, isImpaired);
+        if (impaired != m_runs.end() && std::ranges::count(m_differingKeys, key) == 0) {
+            phrases << phrase(**impaired, key);
         }
     }
     return joinedDifferences(phrases);
@@ -117,7 +119,7 @@ QString RunComparison::value(const LabRun& run, const std::string& key)
     if (key == "workers.speed") {
         return speeds(scenario);
     }
-    if (key == "network.bandwidth_mbps") {
+    if (key == kBandwidthSliderKey) {
         return RunTexts::bandwidth(scenario.network.bandwidthMbps);
     }
     return engineText(valueLabel(key, run.settings().at(key)));

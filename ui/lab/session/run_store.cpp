@@ -31,19 +31,24 @@ constexpr QLatin1String kRuleNumberField("rule number");
 constexpr QLatin1String kRuleFileField("rule file");
 
 /// Each run has a key of its own, so that two instances of the program do not overwrite each other's entries.
-QString entryKeyOf(const LabRun& run)
+QString entryKeyOf(const QString& folder)
 {
-    const QByteArray digest = QCryptographicHash::hash(run.folder.toUtf8(), QCryptographicHash::Sha1);
+    const QByteArray digest = QCryptographicHash::hash(folder.toUtf8(), QCryptographicHash::Sha1);
     return kStoredRunsGroup + u'/' + QString::fromLatin1(digest.toHex());
 }
 
+/// Leaves out damaged entries. One that names another folder than its key could get that folder deleted.
 std::vector<QVariantMap> storedRunEntries()
 {
-    QSettings settings;
-    settings.beginGroup(kStoredRunsGroup);
+    constexpr int kMaxRunNumber = 1'000'000'000;  // The next number must not overflow.
+    const QSettings settings;
     std::vector<QVariantMap> entries;
-    for (const QString& key : settings.childKeys()) {
-        entries.push_back(settings.value(key).toMap());
+    for (const QString& key : settings.allKeys()) {
+        const QVariantMap entry = settings.value(key).toMap();
+        const int number = entry[kNumberField].toInt();
+        if (key == entryKeyOf(entry[kFolderField].toString()) && number > 0 && number <= kMaxRunNumber) {
+            entries.push_back(entry);
+        }
     }
     return entries;
 }
@@ -103,22 +108,21 @@ void storeRun(const LabRun& run)
         entry[kRuleNumberField] = run.rule->number;
         entry[kRuleFileField] = run.rule->file;
     }
-    QSettings().setValue(entryKeyOf(run), entry);
+    QSettings().setValue(entryKeyOf(run.folder), entry);
 }
 
 void unstoreRun(const LabRun& run)
 {
-    QSettings().remove(entryKeyOf(run));
+    QSettings().remove(entryKeyOf(run.folder));
 }
 
 int highestStoredRunNumber()
 {
-    constexpr int kMaxRunNumber = 1'000'000'000;  // The next number must not overflow, whatever the settings hold.
     int highest = 0;
     for (const QVariantMap& entry : storedRunEntries()) {
         highest = std::max(highest, entry[kNumberField].toInt());
     }
-    return std::min(highest, kMaxRunNumber);
+    return highest;
 }
 
 std::vector<std::shared_ptr<LabRun>> readStoredRuns(const std::stop_token& stop)
