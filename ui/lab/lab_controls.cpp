@@ -36,7 +36,7 @@ namespace {
 
 constexpr int kMaxLabWorkers = 1000;
 
-// The scenario keys that have a slider.
+// Unlike the keys of the other sliders, this one cannot change during a run.
 constexpr auto kTauSliderKey = "protocol.tau";
 
 /// The help of an item. Its tooltip shows that, or else why the item is not offered.
