@@ -190,7 +190,7 @@ stage_no_unity() {
 
 # The label fuzz stays in, because those tests feed a reader with damaged input.
 stage_asan() { run_sanitized asan headless_tests -L 'unit|command' -L 'quick|threads|reader' -LE 'stress|slow|package'; }
-stage_asan_window() { run_sanitized asan window_tests -L gui -L 'quick|threads' -LE "$not_by_default"; }
+stage_asan_window() { run_sanitized asan window_tests -L gui -L 'quick|threads|reader' -LE 'stress|slow|package'; }
 stage_tsan() { run_sanitized tsan headless_tests -L 'unit|command' -L threads -LE "$not_by_default"; }
 stage_tsan_window() { run_sanitized tsan window_tests -L gui -L threads -LE "$not_by_default"; }
 stage_tidy() { tests/lint.sh --all; }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Damages the Lab's list of runs in the application settings, and starts the program on it.
-// Labels: fuzz
+// Labels: fuzz reader
 #include "tests/support/mutated_json.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/support/lab_rig.h"
