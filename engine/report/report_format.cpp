@@ -143,7 +143,7 @@ TextArgument classLabel(const std::string& name, bool isBuiltIn)
     return isBuiltIn ? translatable(name) : name;
 }
 
-LocalizedText faultLabel(const Intervention& intervention, const Scenario& scenario)
+LocalizedText interventionLabel(const Intervention& intervention, const Scenario& scenario)
 {
     const InterventionKindInfo& info = interventionKindInfo(intervention.kind);
     if (info.takes(InterventionField::probability)) {

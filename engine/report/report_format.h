@@ -34,8 +34,8 @@ TextArgument protocolLabel(const std::string& protocol);
 /// Returns a class name, which is translatable only if it belongs to a built-in dataset.
 TextArgument classLabel(const std::string& name, bool isBuiltIn);
 
-/// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
-LocalizedText faultLabel(const Intervention& intervention, const Scenario& scenario);
+/// Returns a short label for charts and tables, such as "Down: 2, 5".
+LocalizedText interventionLabel(const Intervention& intervention, const Scenario& scenario);
 /// Says what happens when \p intervention begins or ends, with its values but without its targets: "Slowed to 1/4 of
 /// …".
 LocalizedText describeIntervention(const Intervention& intervention, Event::Phase phase);

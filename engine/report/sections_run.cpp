@@ -36,8 +36,8 @@ std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
         const double endS = std::min(each.endedS, run.records.back().metrics.timeS);
         // A changed setting of the protocol is no failure.
         if (endS > intervention.atS && interventionKindInfo(intervention.kind).target != InterventionTarget::protocol) {
-            spans.push_back(
-                {faultLabel(intervention, run.scenario), colorRoleOf(intervention.kind), intervention.atS, endS});
+            spans.push_back({interventionLabel(intervention, run.scenario), colorRoleOf(intervention.kind),
+                             intervention.atS, endS});
         }
     }
     return spans;

@@ -141,10 +141,10 @@ public:
     /// Simulated clock only: while this is on, the run reports its WholeExchanges, and pauses after each instant that
     /// has one.
     void setSingleStepping(bool isOn);
-    /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
-    /// A fault that concerns only replicas that this run does not have is dropped silently.
+    /// Applies a fault or a new setting immediately; its `atS` is ignored. It is recorded in events.csv.
+    /// One that concerns only replicas that this run does not have is dropped silently.
     void post(const Intervention& command);
-    /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
+    /// Ends interventions early, given their IDs, and restores the conditions that applied before them. Those that have
     /// already ended are ignored.
     void endInterventions(const std::vector<std::uint64_t>& interventionIds);
     /// From now on, tests the model of \p worker at every evaluation and at the end, so that its WorkerRow has scores

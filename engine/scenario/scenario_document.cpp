@@ -457,7 +457,7 @@ Result<ScenarioDocument> ScenarioDocument::withValuesOf(const Scenario& wanted) 
     return ScenarioDocument(checked);
 }
 
-Result<ScenarioDocument> ScenarioDocument::withFaults(std::vector<Intervention> interventions) const
+Result<ScenarioDocument> ScenarioDocument::withInterventions(std::vector<Intervention> interventions) const
 {
     Scenario changed = m_scenario;
     changed.interventions = std::move(interventions);

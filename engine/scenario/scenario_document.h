@@ -49,7 +49,7 @@ public:
     /// cannot hold, such as the tuning of other protocols. Fails if \p wanted is not valid.
     [[nodiscard]] Result<ScenarioDocument> withValuesOf(const Scenario& wanted) const;
     /// Returns the document with \p interventions in place of its own. Fails if they do not fit the scenario.
-    [[nodiscard]] Result<ScenarioDocument> withFaults(std::vector<Intervention> interventions) const;
+    [[nodiscard]] Result<ScenarioDocument> withInterventions(std::vector<Intervention> interventions) const;
 
     [[nodiscard]] const Scenario& scenario() const { return m_scenario; }
     [[nodiscard]] const std::string& json() const { return m_json; }  ///< One line, from which parse() restores it.

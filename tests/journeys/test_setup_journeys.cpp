@@ -240,7 +240,7 @@ private Q_SLOTS:
         crash.atS = 3.0;
         crash.workers = {1};
         LabSettings& settings = m_rig->lab().settings();
-        settings.setDocument(*settings.document().withFaults({crash}));
+        settings.setDocument(*settings.document().withInterventions({crash}));
         m_rig->choose("Protocol", "Gossip: GoSGD");
         m_rig->setWorkers(5);
         for (const char* slider : {"Gossip probability", "Latency", "Packet loss"}) {

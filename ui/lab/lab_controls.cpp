@@ -16,7 +16,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/common_protocols.h"
 #include "ui/lab/session/lab_data.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_comparison.h"
 #include "ui/lab/session/run_texts.h"

@@ -133,7 +133,7 @@ void LessonSession::recordResult(const LabRunPtr& run)
     current.wasStopped = run->summary->outcome != RunState::finished || !run->firstMetrics();
     if (!current.wasStopped) {
         current.metrics = lessonMetrics(run->scenario, *run->firstMetrics(), *run->summary);
-        current.hasAddedFaults = run->wasChangedByHand();
+        current.wasChangedByHand = run->wasChangedByHand();
         current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;
         if (const LabRunPtr rival = run->opponent.lock()) {
             recordRival(*rival);

@@ -21,9 +21,9 @@ struct StepProgress {
     std::optional<LessonMetrics> metrics;  ///< Of the last run that reached its end.
     std::optional<Grade> grade;  ///< Of that run's rule, in an exercise. It follows a moment after the metrics.
     std::string gradedRule;
-    bool hasAddedFaults = false;  ///< True if the student injected faults into that run.
-    bool hasEditedRule = false;   ///< True if that run had another rule than the step.
-    bool wasStopped = false;      ///< True if the last run ended early, and so gave no metrics.
+    bool wasChangedByHand = false;  ///< True if the student intervened in that run.
+    bool hasEditedRule = false;     ///< True if that run had another rule than the step.
+    bool wasStopped = false;        ///< True if the last run ended early, and so gave no metrics.
 };
 
 /// The lesson that runs in the Lab: its current step, and the student's guesses and results. It outlives the widgets

@@ -318,7 +318,7 @@ QString LessonStrip::verdict() const
     if (!measured) {
         return tr("No result: the run ended before this could be measured.");
     }
-    if (step.hasAnswer() && progress.hasAddedFaults) {
+    if (step.hasAnswer() && progress.wasChangedByHand) {
         return tr("You added faults, so the explanation may not apply. Start the run again.");
     }
     if (step.hasAnswer() && progress.hasEditedRule) {

@@ -191,7 +191,7 @@ void TestComparePage::aResultSaysThatTheLabHasOtherFaults()
         Intervention crash;
         crash.atS = 1.0 / 3.0;  // The result is read from a folder, which must not round this time.
         crash.workers = {worker};
-        return *ScenarioDocument(tinyScenario()).withFaults({crash});
+        return *ScenarioDocument(tinyScenario()).withInterventions({crash});
     };
     Rig rig;
     rig.lab.load(crashing(0));

@@ -18,7 +18,7 @@
 #include "ui/lab/lab_page.h"
 #include "ui/lab/map/worker_map.h"
 #include "ui/lab/session/examples.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
 
@@ -143,7 +143,7 @@ private Q_SLOTS:
         };
         const ScenarioDocument factories =
             *bundledScenario("lab-factories")->with({"clock=simulated", "stop.seconds=2"});
-        m_lab->load(*factories.withFaults({crash(0.25, 0.75), crash(0.5, 1.0), crash(1.5, 1.75)}));
+        m_lab->load(*factories.withInterventions({crash(0.25, 0.75), crash(0.5, 1.0), crash(1.5, 1.75)}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().endedRuns().size() == 2, kPatienceMs);
         const std::vector<RunMark> marks = RunTexts::marks(*m_lab->history().selected());

@@ -12,7 +12,7 @@
 #include "ui/lab/demo/demo_views.h"
 #include "ui/lab/demo/problem_view.h"
 #include "ui/lab/map/worker_map.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/run_texts.h"
 
 #include <QBoxLayout>

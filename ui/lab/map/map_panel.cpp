@@ -10,7 +10,7 @@
 #include "ui/lab/charts/timeline.h"
 #include "ui/lab/map/worker_map.h"
 #include "ui/lab/playground/playground_bar.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
 

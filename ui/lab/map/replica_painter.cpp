@@ -11,7 +11,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/run_texts.h"
 
 #include <QPainter>

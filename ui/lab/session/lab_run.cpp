@@ -339,7 +339,7 @@ Result<ScenarioDocument> LabRun::repeatedDocument() const
     const bool hasOtherSeenMore =
         other && other->m_interventionHistory.manualChanges() > m_interventionHistory.manualChanges();
     const LabRun& mostComplete = hasOtherSeenMore ? *other : *this;
-    return document.withFaults(mostComplete.repeatedScenario().interventions);
+    return document.withInterventions(mostComplete.repeatedScenario().interventions);
 }
 
 LabMoment LabRun::momentAt(double timeS) const

@@ -109,7 +109,7 @@ public:
     [[nodiscard]] LabMoment momentAt(double timeS) const;
     [[nodiscard]] const LabCurves& curves() const { return m_curves; }
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
-    /// Returns the past and present faults: the injected ones, followed by the real outages of other PCs.
+    /// Returns the past and present interventions, followed by the real outages of other PCs.
     [[nodiscard]] std::vector<InterventionInstance> interventions() const;
     [[nodiscard]] bool wasChangedByHand() const { return m_interventionHistory.manualChanges() > 0; }
     /// Returns `scenario` with the faults and the slider changes that the user has made so far.

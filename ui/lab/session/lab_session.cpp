@@ -275,12 +275,12 @@ void LabSession::launchSecondTurn(const SecondTurn& turn, const LabRun& first)
                                     .arg(protocolText(turn.protocol)));
         return;
     }
-    const std::vector<Intervention> faults = first.repeatedScenario().interventions;
+    const std::vector<Intervention> interventions = first.repeatedScenario().interventions;
     Result<ScenarioDocument> rival = turn.document.with({"protocol.id=" + turn.protocol});
     if (rival && !isOnPcs) {
-        Scenario withFaults = rival->scenario();
-        withFaults.interventions = faults;
-        rival = rival->withFaults(withoutUnusedInterventions(withFaults).interventions);
+        Scenario repeated = rival->scenario();
+        repeated.interventions = interventions;
+        rival = rival->withInterventions(withoutUnusedInterventions(repeated).interventions);
     }
     if (!rival) {
         Q_EMIT m_control.failed(engineText(rival.error()));
@@ -288,7 +288,7 @@ void LabSession::launchSecondTurn(const SecondTurn& turn, const LabRun& first)
     }
     m_recorder.setOrigin({.isReplay = first.isReplay, .racesLastRun = true});
     if (isOnPcs) {
-        m_control.startOnPcs(*rival, m_pcs.node(), faults);
+        m_control.startOnPcs(*rival, m_pcs.node(), interventions);
     } else {
         m_control.start(*rival);
     }

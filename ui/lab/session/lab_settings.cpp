@@ -10,7 +10,7 @@
 #include "ui/common/forms/scenario_form.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_data.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_pcs.h"
 #include "ui/lab/session/run_texts.h"
 
@@ -237,8 +237,8 @@ QString LabSettings::setField(const std::string& path, const std::string& json)
         return engineText(next.error());
     }
     m_state = *next;
-    if (const std::optional<Intervention> command = settingCommand(scenario(), path)) {
-        Q_EMIT liveKeyChanged(*command);
+    if (const std::optional<Intervention> intervention = settingIntervention(scenario(), path)) {
+        Q_EMIT liveKeyChanged(*intervention);
     } else {
         Q_EMIT replaced();
     }
@@ -253,8 +253,8 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
     }
     const State before = std::exchange(m_state, *next);
     for (const std::string& key : differingKeys(scenario(), before.document.scenario())) {
-        if (const std::optional<Intervention> command = settingCommand(scenario(), key)) {
-            Q_EMIT liveKeyChanged(*command);
+        if (const std::optional<Intervention> intervention = settingIntervention(scenario(), key)) {
+            Q_EMIT liveKeyChanged(*intervention);
         }
     }
     Q_EMIT replaced();

@@ -9,7 +9,7 @@
 #include "engine/scenario/model_label.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/run_texts.h"
 
 #include <QFileInfo>

@@ -110,7 +110,7 @@ void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_
     const std::vector<std::string> pcNames = leader->status().connectedNames();
     Result<ScenarioDocument> onPcs = documentForPcs(document, pcNames);
     if (onPcs && interventions) {
-        onPcs = onPcs->withFaults(*interventions);
+        onPcs = onPcs->withInterventions(*interventions);
     }
     if (!onPcs) {
         clearFailure();

@@ -11,9 +11,9 @@
 #include "engine/scenario/key_labels.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/fault_text.h"
+#include "ui/common/intervention_text.h"
 #include "ui/lab/session/examples.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 
 #include <algorithm>
 #include <cmath>
@@ -174,31 +174,31 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
     return tr("%1 workers").arg(workers.size());
 }
 
-QString RunTexts::markLabel(const Intervention& fault, const Scenario& scenario)
+QString RunTexts::markLabel(const Intervention& intervention, const Scenario& scenario)
 {
-    if (fault.kind == InterventionKind::probability) {
-        return tr("p = %1").arg(compactPercentText(fault.probability));
+    if (intervention.kind == InterventionKind::probability) {
+        return tr("p = %1").arg(compactPercentText(intervention.probability));
     }
-    if (fault.kind == InterventionKind::network && fault.packetLoss) {
-        return packetLoss(*fault.packetLoss);
+    if (intervention.kind == InterventionKind::network && intervention.packetLoss) {
+        return packetLoss(*intervention.packetLoss);
     }
-    if (fault.kind == InterventionKind::network && fault.loss) {
-        return droppedMessages(*fault.loss);
+    if (intervention.kind == InterventionKind::network && intervention.loss) {
+        return droppedMessages(*intervention.loss);
     }
-    if (fault.kind == InterventionKind::network && fault.latencyMs) {
-        return latency(*fault.latencyMs);
+    if (intervention.kind == InterventionKind::network && intervention.latencyMs) {
+        return latency(*intervention.latencyMs);
     }
-    if (fault.kind == InterventionKind::network && fault.bandwidthMbps) {
-        return bandwidth(*fault.bandwidthMbps);
+    if (intervention.kind == InterventionKind::network && intervention.bandwidthMbps) {
+        return bandwidth(*intervention.bandwidthMbps);
     }
-    if (fault.kind == InterventionKind::partition && fault.groups.size() == 2) {
-        const bool isFirstSmaller = fault.groups.front().size() < fault.groups.back().size();
-        const auto& smaller = isFirstSmaller ? fault.groups.front() : fault.groups.back();
+    if (intervention.kind == InterventionKind::partition && intervention.groups.size() == 2) {
+        const bool isFirstSmaller = intervention.groups.front().size() < intervention.groups.back().size();
+        const auto& smaller = isFirstSmaller ? intervention.groups.front() : intervention.groups.back();
         if (smaller.size() == 1) {
             return tr("%1 disconnected").arg(names(scenario, smaller));
         }
     }
-    return faultText(fault, scenario);
+    return interventionText(intervention, scenario);
 }
 
 /// A PC cannot tell whether another has failed, or its own cable is out.
@@ -217,17 +217,18 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
     const RunStatus& status = run.latest().status;
     const std::vector<InterventionInstance> all = run.interventions();
     for (auto each = all.begin(); each != all.end(); ++each) {
-        const Intervention& fault = each->intervention;
-        const auto follows = [&fault](const InterventionInstance& later) {
-            return continuesMovement(fault, later.intervention);
+        const Intervention& intervention = each->intervention;
+        const auto follows = [&intervention](const InterventionInstance& later) {
+            return continuesMovement(intervention, later.intervention);
         };
         const bool isRealOutage = each - all.begin() >= std::ssize(status.interventions->all());
-        if (isRealOutage && fault.kind == InterventionKind::crash) {
-            found.push_back({fault.atS, std::min(each->untilS(), status.timeS), outageLabel(fault, run)});
-        } else if (!isSetting(fault)) {
-            found.push_back({fault.atS, std::min(each->untilS(), status.timeS), markLabel(fault, run.scenario)});
+        if (isRealOutage && intervention.kind == InterventionKind::crash) {
+            found.push_back({intervention.atS, std::min(each->untilS(), status.timeS), outageLabel(intervention, run)});
+        } else if (!isSetting(intervention)) {
+            found.push_back(
+                {intervention.atS, std::min(each->untilS(), status.timeS), markLabel(intervention, run.scenario)});
         } else if (std::none_of(each + 1, all.end(), follows)) {
-            found.push_back({fault.atS, std::nullopt, markLabel(fault, run.scenario)});
+            found.push_back({intervention.atS, std::nullopt, markLabel(intervention, run.scenario)});
         }
     }
     std::ranges::stable_sort(found, {}, &RunMark::fromS);
@@ -256,8 +257,8 @@ std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario&
 
 QString RunTexts::settingText(const Scenario& scenario, const std::string& key)
 {
-    if (const std::optional<Intervention> command = settingCommand(scenario, key)) {
-        return markLabel(*command, scenario);
+    if (const std::optional<Intervention> intervention = settingIntervention(scenario, key)) {
+        return markLabel(*intervention, scenario);
     }
     return tr("%1: %2").arg(engineText(settingLabel(scenario.protocol.id, key)),
                             engineText(valueLabel(key, fieldValue(scenario, key))));

@@ -80,7 +80,7 @@ private:
     static QString packetLoss(double share);
     static QString droppedMessages(double share);
     static QString protocolKind(const std::string& id);
-    static QString markLabel(const Intervention& fault, const Scenario& scenario);
+    static QString markLabel(const Intervention& intervention, const Scenario& scenario);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);
 };
 

@@ -6,7 +6,7 @@
 #include "ui/common/forms/value_text.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/settings/fault_table.h"
 
@@ -304,7 +304,7 @@ void SettingsSheet::reset()
         // The sliders must keep showing the values of the run in progress. setDocument() does not reach that run, so
         // each slider's key that has changed is set once more, which sends it the command.
         const std::string json = fieldValue(opened, field.path);
-        if (settingCommand(before, field.path) && json != fieldValue(before, field.path)) {
+        if (settingIntervention(before, field.path) && json != fieldValue(before, field.path)) {
             m_lab.settings().setField(field.path, json);
         }
     }

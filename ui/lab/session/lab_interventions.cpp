@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/lab/session/lab_faults.h"
+#include "ui/lab/session/lab_interventions.h"
 
 #include "engine/run/metrics/derived_metrics.h"
 #include "ui/lab/session/run_session.h"
@@ -138,25 +138,25 @@ std::vector<int> workersToDisconnect(const Scenario& scenario, int worker, int w
 
 }  // namespace
 
-std::optional<Intervention> settingCommand(const Scenario& scenario, const std::string& path)
+std::optional<Intervention> settingIntervention(const Scenario& scenario, const std::string& path)
 {
-    Intervention command;
-    command.kind = InterventionKind::network;
+    Intervention intervention;
+    intervention.kind = InterventionKind::network;
     if (path == kProbabilitySliderKey) {
-        command.kind = InterventionKind::probability;
-        command.probability = initialExchangeProbability(scenario.protocol).value_or(0.0);
+        intervention.kind = InterventionKind::probability;
+        intervention.probability = initialExchangeProbability(scenario.protocol).value_or(0.0);
     } else if (path == kPacketLossSliderKey) {
-        command.packetLoss = scenario.network.packetLoss;
+        intervention.packetLoss = scenario.network.packetLoss;
     } else if (path == kLossSliderKey) {
-        command.loss = scenario.network.loss;
+        intervention.loss = scenario.network.loss;
     } else if (path == kLatencySliderKey) {
-        command.latencyMs = scenario.network.latencyMs;
+        intervention.latencyMs = scenario.network.latencyMs;
     } else if (path == kBandwidthSliderKey) {
-        command.bandwidthMbps = scenario.network.bandwidthMbps;
+        intervention.bandwidthMbps = scenario.network.bandwidthMbps;
     } else {
         return std::nullopt;
     }
-    return command;
+    return intervention;
 }
 
 bool isAffected(const RunStatus& status, LabFault fault, int replica)

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-/// The commands that the Lab's sliders and fault buttons give to a run. Replicas are numbered as on the map, where the
-/// server follows the workers.
+/// The interventions that the Lab's sliders and fault buttons make in a run. Replicas are numbered as on the map, where
+/// the server follows the workers.
 namespace gossip::ui {
 
 class RunSession;
@@ -21,9 +21,9 @@ inline constexpr auto kLossSliderKey = "network.loss";
 inline constexpr auto kLatencySliderKey = "network.latency_ms";
 inline constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
 
-/// Returns the command that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
+/// Returns the intervention that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
 /// cannot change during a run.
-std::optional<Intervention> settingCommand(const Scenario& scenario, const std::string& path);
+std::optional<Intervention> settingIntervention(const Scenario& scenario, const std::string& path);
 
 enum class LabFault { crash, slowDown, disconnect };
 

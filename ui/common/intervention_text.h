@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/scenario.h"
+
+#include <QString>
+
+namespace gossip::ui {
+
+/// Returns a short translated label for the timeline, such as "A-2 down".
+QString interventionText(const gossip::Intervention& intervention, const gossip::Scenario& scenario);
+
+}  // namespace gossip::ui
