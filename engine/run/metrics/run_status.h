@@ -36,11 +36,14 @@ struct RunStatus {
     std::uint64_t bytesSent = 0;
 };
 
-/// The instant at which a worker turns to its next step, or stops working because it waits or has crashed.
+/// The instant at which a worker turns to its next step, or stops working.
 struct Activity {
+    /// A worker is down if it has crashed or diverged.
+    enum class Kind { working, waiting, down };
+
     int worker = 0;
     double timeS = 0.0;
-    bool isWorking = false;
+    Kind kind = Kind::working;
 };
 
 /// A worker has mixed in the models of others: after = (1 − share) before + share received, for its first parameter.

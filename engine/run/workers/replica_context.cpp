@@ -218,7 +218,7 @@ void ReplicaContext::wait(std::optional<std::uint32_t> timeoutToken)
     if (!m_replica.suspended) {
         m_replica.suspended = true;
         m_replica.suspendedSinceS = nowS();
-        m_shared.listener.onActivity({m_replica.id, nowS(), false});
+        m_shared.listener.onActivity({m_replica.id, nowS(), Activity::Kind::waiting});
     }
     if (timeoutToken && timeoutS() > 0.0) {
         startTimer(timeoutS(), *timeoutToken);
@@ -230,7 +230,7 @@ void ReplicaContext::resume()
     m_replica.mutex.assertHeld();
     if (m_replica.suspended) {
         m_replica.endWait(nowS());
-        m_shared.listener.onActivity({m_replica.id, nowS(), true});
+        m_shared.listener.onActivity({m_replica.id, nowS(), Activity::Kind::working});
         makeRunnable();
     }
 }

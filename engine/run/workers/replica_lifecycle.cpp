@@ -181,7 +181,7 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
         m_shared.inform(worker, {Notice::crashed}, nowS);
         worker.usesSeparatePoint = false;
         worker.endWait(nowS);
-        m_shared.listener.onActivity({worker.id, nowS, false});
+        m_shared.listener.onActivity({worker.id, nowS, Activity::Kind::down});
     }
     if (worker.pendingRestore) {
         m_shared.ledger.add(worker.pendingRestore->weight, worker.pendingRestore->values());

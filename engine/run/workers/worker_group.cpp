@@ -127,7 +127,7 @@ void WorkerGroup::completeStep(Replica& worker, float loss, ReplicaContext& cont
         worker.average->addOwnModel(worker.x, exchangeRate);
     }
     if (!worker.suspended) {
-        m_shared.listener.onActivity({worker.id, context.nowS(), true});
+        m_shared.listener.onActivity({worker.id, context.nowS(), Activity::Kind::working});
     }
 }
 

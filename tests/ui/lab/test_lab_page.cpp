@@ -629,6 +629,34 @@ private Q_SLOTS:
                  "All-reduce SGD: 0 % waiting");
     }
 
+    void theTimelineDoesNotCountAWorkerThatIsDownAsWaiting_data()
+    {
+        QTest::addColumn<Settings>("settings");
+        QTest::newRow("crashed and back")
+            << Settings{"stop.seconds=1", R"(faults=[{"at_s": 0.85, "kind": "crash", "workers": [1], "for_s": 0.1}])"};
+        // The straggler diverges long after the others.
+        QTest::newRow("diverged") << Settings{"protocol.probability=0", "training.learning_rate=100",
+                                              "training.weight_decay=1",
+                                              R"(faults=[{"at_s": 0, "kind": "slow", "workers": [1], "factor": 3}])"};
+    }
+
+    void theTimelineDoesNotCountAWorkerThatIsDownAsWaiting()
+    {
+        QFETCH(Settings, settings);
+        settings.emplace_back("clock=simulated");
+        m_lab->load(*ScenarioDocument::parse(kEndless, settings));
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
+        const auto wasDown = [](const auto& row) {
+            return std::ranges::count(row.second, Activity::Kind::down, &Activity::kind) > 0;
+        };
+        QVERIFY(std::ranges::any_of(m_lab->history().selected()->activities(), wasDown));
+        // The Lab shows the timeline of gossip only beside that of a rival which waits.
+        Timeline timeline;
+        timeline.setRuns({m_lab->history().selected()});
+        QCOMPARE(timeline.accessibleDescription().section(" in the last ", 0, 0), "GoSGD: 0 % waiting");
+    }
+
     void anAllReduceIsDrawnWithTheLinksThatItUses()
     {
         for (const auto& [collective, links] : {std::pair("ring", 8U), {"direct", 28U}}) {
@@ -673,7 +701,8 @@ private Q_SLOTS:
         const std::deque<Activity>& row = m_lab->history().selected()->activities().at(2);
         QVERIFY(row.size() > 90);
         for (std::size_t i = 1; i < row.size(); ++i) {
-            QVERIFY(std::abs(row[i].timeS - row[i - 1].timeS - (row[i - 1].isWorking ? 0.005 : 0.015)) < 1e-6);
+            const bool isStep = row[i - 1].kind == Activity::Kind::working;
+            QVERIFY(std::abs(row[i].timeS - row[i - 1].timeS - (isStep ? 0.005 : 0.015)) < 1e-6);
         }
         QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription().section(" in the last ", 0, 0),
                  "All-reduce SGD: 75 % waiting");
@@ -689,7 +718,8 @@ private Q_SLOTS:
         for (const auto& [worker, row] : m_lab->history().selected()->activities()) {
             QVERIFY(row.size() > 20);
             for (std::size_t i = 1; i < row.size(); ++i) {
-                QVERIFY(!row[i - 1].isWorking || row[i].timeS - row[i - 1].timeS < 0.005 + 1e-6);
+                const bool isStep = row[i - 1].kind == Activity::Kind::working;
+                QVERIFY(!isStep || row[i].timeS - row[i - 1].timeS < 0.005 + 1e-6);
             }
         }
     }

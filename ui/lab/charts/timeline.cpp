@@ -21,9 +21,9 @@ constexpr Px kTimelineRowsHeight(48);
 constexpr Px kLargeTimelineHeight(93);
 constexpr Px kLargeTimelineNameWidth(80);
 
-/// A time during which a worker makes one step, or waits.
+/// A time during which a worker makes one step, waits, or is down.
 struct ActivitySpan {
-    bool isWorking = false;
+    Activity::Kind kind = Activity::Kind::working;
     double startS = 0.0;
     double endS = 0.0;
 };
@@ -41,7 +41,7 @@ void forEachActivity(const LabRun& run, int worker, double fromS, const auto& vi
         const double endS = isLatest ? run.latest().status.timeS : activities[i + 1].timeS;
         if (endS > fromS) {
             const double startS = std::max(fromS, activities[i].timeS);
-            visit(ActivitySpan{.isWorking = activities[i].isWorking, .startS = startS, .endS = endS});
+            visit(ActivitySpan{.kind = activities[i].kind, .startS = startS, .endS = endS});
         }
     }
 }
@@ -53,12 +53,16 @@ void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int wor
     const double fromS = std::max(0.0, run.latest().status.timeS - spanS);
     const QColor stepColor = curveColor(run.color);
     forEachActivity(run, worker, fromS, [&](const ActivitySpan& activity) {
+        if (activity.kind == Activity::Kind::down) {
+            return;  // Gray means waiting, so this time stays blank.
+        }
         const double left = row.left() + row.width() * (activity.startS - fromS) / spanS;
         double length = row.width() * (activity.endS - activity.startS) / spanS;
-        if (activity.isWorking && length > kMinLengthForGap) {
+        const bool isStep = activity.kind == Activity::Kind::working;
+        if (isStep && length > kMinLengthForGap) {
             length -= 1.0;  // A gap of one pixel separates the steps.
         }
-        const QColor& color = activity.isWorking ? stepColor : theme().grid;
+        const QColor& color = isStep ? stepColor : theme().grid;
         painter.fillRect(QRectF(left, row.top(), length, row.height()), color);
     });
 }
@@ -105,7 +109,7 @@ QString Timeline::titleOf(const LabRun& run) const
     for (const int worker : timelineWorkers(run.scenario)) {
         forEachActivity(run, worker, status.timeS - spanS(), [&](const ActivitySpan& activity) {
             const double durationS = activity.endS - activity.startS;
-            if (!activity.isWorking && !status.interventions->isDown(worker)) {
+            if (activity.kind == Activity::Kind::waiting) {
                 waitedS += durationS;
             }
             shownS += durationS;
