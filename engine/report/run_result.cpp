@@ -170,7 +170,11 @@ LocalizedText dataSentNote(const Scenario& scenario, const Summary& summary)
         return {};
     }
     const std::string ratio = formatRatio(double(last.bytesSent) / allReduce);
-    return {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"), {ratio}};
+    // A rival in a race may make far fewer steps, so the note must say what it compares.
+    if (ratio.starts_with("1/")) {
+        return {GOSSIP_TEXT("%1 of all-reduce for as many steps"), {ratio}};
+    }
+    return {GOSSIP_TEXT("%1 × all-reduce for as many steps"), {ratio}};
 }
 
 void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)

@@ -4291,12 +4291,12 @@
         <translation>再現率が最も低いクラス</translation>
     </message>
     <message>
-        <source>%1 of all-reduce</source>
-        <translation>All-reduceの%1</translation>
+        <source>%1 of all-reduce for as many steps</source>
+        <translation>同じステップ数のAll-reduceの%1</translation>
     </message>
     <message>
-        <source>%1 × all-reduce</source>
-        <translation>All-reduceの%1倍</translation>
+        <source>%1 × all-reduce for as many steps</source>
+        <translation>同じステップ数のAll-reduceの%1倍</translation>
     </message>
     <message>
         <source>Time</source>

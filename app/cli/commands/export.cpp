@@ -22,6 +22,7 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <optional>
@@ -256,6 +257,10 @@ void offerModelBeforeLoss(const std::string& folder)
 /// Exports a folder to a file for another program. Returns the exit code.
 Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
+    std::error_code unreadable;
+    if (!std::filesystem::is_directory(arguments.folder, unreadable)) {
+        return error("There is no folder %1. Name the folder of a run, comparison or study.", {arguments.folder});
+    }
     GOSSIP_TRY(checkKeepsSources(arguments.file, arguments.folder));
     GOSSIP_TRY(checkFormatAndOptions(command, arguments));
     if (isStudyFolder(arguments.folder)) {

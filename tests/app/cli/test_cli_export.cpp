@@ -221,6 +221,7 @@ void TestCliExport::invalidRequestsGiveOneError_data()
                                      << QStringLiteral("--author applies only to the PDF of a study");
     QTest::newRow("no run") << QStringList{run, QStringLiteral("%1"), QStringLiteral("%1/a.xlsx")}
                             << QStringLiteral("no tables");
+    QTest::newRow("no folder") << QStringList{run, "%1/mistyped", "%1/a.onnx"} << "There is no folder";
     QTest::newRow("no place") << QStringList{run, folder, QStringLiteral("/proc/nowhere/a.xlsx")}
                               << QStringLiteral("/proc/nowhere");
     QTest::newRow("own table") << QStringList{run, folder, "%1/gossip/workers.csv"} << "Choose another name";

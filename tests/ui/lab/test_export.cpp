@@ -103,6 +103,14 @@ private Q_SLOTS:
         QCOMPARE(contentOf(lab.path("a.events.csv")).count('\n'), contentOf(run->folder + "/events.csv").count('\n'));
     }
 
+    void curvesAreNotSavedUnderTheNameOfAModel()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.finishedRun(TinyLab::training(200));
+        QVERIFY(exportTo(Kind::csv, run, lab.path("a.onnx")).message.endsWith("use one of .csv, .xlsx"));
+        QVERIFY(!QFile::exists(lab.path("a.onnx")));
+    }
+
     void theModelFromBeforeALossIsNotOfferedIfNothingWasForgotten()
     {
         TinyLab lab;

@@ -53,6 +53,10 @@ ExportResult exportTables(const std::vector<ExportedRun>& runs, ExportedCurves c
     if (lowercaseExtension(path) == "csv") {
         return exportRuns(runs, curves, path, std::filesystem::path(path).replace_extension("events.csv").string());
     }
+    if (lowercaseExtension(path) != "xlsx") {
+        return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
+                     {path, ".csv, .xlsx"});
+    }
     if (runs.size() == 1) {  // The workbook of a single run has all its tables, and charts.
         return exportFolder(runs.front().folder, path);
     }
