@@ -131,6 +131,8 @@ void registerPasses()
     };
     add("push", [](benchmark::State& state) {
         ArrayPool pool(std::size_t(state.range(0)) / sizeof(float));
+        // A run reuses its arrays, so the allocation and the page faults of the first use are not timed.
+        std::ranges::fill(*pool.acquire(), 0.0F);
         pass(state, 2, [&](FlatArray& x, FlatArray&) {
             const ArrayPool::PooledArray loan = pool.acquire();
             std::copy(x.begin(), x.end(), loan->begin());
