@@ -21,6 +21,8 @@ constexpr std::size_t kMaxScoredWorkers = 16;
 constexpr std::size_t kMaxScoredWorkersAtEnd = 128;
 /// Samples of equal weight tell less, so a brief evaluation takes this many times `evaluation.samples`.
 constexpr std::size_t kBriefSampleFactor = 4;
+/// Reaching a target takes two checks on all samples, and each false start one or two more.
+constexpr int kFreeTargetChecks = 6;
 
 /// Returns the number of cells along one side of the decision maps, or 0 if the run has none. With many workers, the
 /// maps are coarser, because they are shown small and must not take time from the training.
@@ -369,7 +371,7 @@ bool Recorder::repeatIfTargetHingesOn(PendingRecord& pending)
 {
     const auto split = m_usesValidation ? &PlannedModel::validation : &PlannedModel::test;
     const bool isEstimate = (m_usesValidation ? pending.validationSamples : pending.testSamples) != nullptr;
-    if (!isEstimate || pending.isRepeated || !pending.isComplete || m_testsOnlyAtEnd || pending.isFinal()) {
+    if (!isEstimate || pending.estimateCpuS || !pending.isComplete || m_testsOnlyAtEnd || pending.isFinal()) {
         return false;
     }
     Record estimated = pending.record;
@@ -383,8 +385,9 @@ bool Recorder::repeatIfTargetHingesOn(PendingRecord& pending)
     }
     // A survey comes free, and keeps a score that lingers near the target from being checked again and again.
     pending.survey.*split = *models.begin();
+    pending.estimateCpuS = pending.job->cpuSeconds();
     pending.job = pending.job->repeatedOnAllSamples(models, *models.begin());
-    pending.isRepeated = true;
+    ++m_targetChecks;
     launch(pending.job, evaluationIntervalS(m_scenario, pending.record.metrics, m_lastCostS));
     return true;
 }
@@ -665,8 +668,12 @@ bool Recorder::isPastBest() const
 void Recorder::leaveTimeForTraining(const PendingRecord& finished)
 {
     const double begunS = finished.record.metrics.timeS;
-    m_lastCostS = (finished.snapshotCpuS + finished.job->cpuSeconds()) / m_scheduler.threads();
-    m_nextEvaluationS = std::max(m_nextEvaluationS, begunS + affordableIntervalS(m_scenario, m_lastCostS));
+    const auto costOf = [&](double cpuS) { return (finished.snapshotCpuS + cpuS) / m_scheduler.threads(); };
+    m_lastCostS = costOf(finished.estimateCpuS.value_or(finished.job->cpuSeconds()));
+    // Saving up for a check of the target would leave the run unwatched just when it gets there. Only a score that
+    // keeps crossing the target has to pay for its checks.
+    const double costS = m_targetChecks > kFreeTargetChecks ? costOf(finished.job->cpuSeconds()) : m_lastCostS;
+    m_nextEvaluationS = std::max(m_nextEvaluationS, begunS + affordableIntervalS(m_scenario, costS));
     // Cool down for as long as the evaluation took, so that not even a short `evaluation.every_s` starves training.
     const double nowS = m_scheduler.now();
     m_cooldownUntilS = nowS + (nowS - begunS);

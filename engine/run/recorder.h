@@ -122,8 +122,9 @@ private:
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
         ChosenSamplesPtr testSamples;
         ChosenSamplesPtr validationSamples;
-        PlannedModel survey;      ///< See SampleChooser.
-        bool isRepeated = false;  ///< True once the local models have been evaluated again on all samples.
+        PlannedModel survey;  ///< See SampleChooser.
+        /// Set once the local models are evaluated again on all samples: what the first evaluation took.
+        std::optional<double> estimateCpuS;
 
         [[nodiscard]] bool isFinal() const { return scope == Scope::brief || scope == Scope::whole; }
         [[nodiscard]] ScoredModel resultOf(const PlannedModel& planned) const;  ///< The job must be done.
@@ -184,6 +185,7 @@ private:
     std::optional<SampleChooser> m_testSamples;   ///< Unset for workloads without data, like the next.
     std::optional<SampleChooser> m_validationSamples;
     std::uint64_t m_evaluations = 0;  ///< The number that have been completed.
+    int m_targetChecks = 0;           ///< How often repeatIfTargetHingesOn() has repeated one.
     const bool m_usesValidation;
     const bool m_testsOnlyAtEnd;           ///< See RunOptions.
     const bool m_servesSearch;             ///< See RunOptions::search.

@@ -73,6 +73,7 @@ private Q_SLOTS:
     void aLoneWorkerIsTestedButCountsOnlyOnce();
     void onlyTheDefaultIntervalOfALiveRunDependsOnTheCost();
     void liveEvaluationsKeepWithinTheirBudget();
+    void aCheckOfTheTargetDelaysNoEvaluation();
 };
 
 void TestTestedWorkers::aWatchedWorkerIsReportedOnlyInItsOwnRow()
@@ -241,6 +242,27 @@ void TestTestedWorkers::liveEvaluationsKeepWithinTheirBudget()
     engine->finish(engine->conclude());
     QVERIFY(spentS.at(0) <= kMaxEvaluationShare * begunS.at(1));
     QVERIFY(spentS.at(1) <= kMaxEvaluationShare * begunS.at(2));
+}
+
+void TestTestedWorkers::aCheckOfTheTargetDelaysNoEvaluation()
+{
+    // Even the untrained model meets this target, so the first evaluation is repeated on all samples.
+    const Scenario scenario =
+        scenarioFrom(kSixtyFourWorkers,
+                     {"clock=live", "model.id=lenet5", "workers.count=2", "workers.step_ms=0", "evaluation.every_s=0",
+                      "evaluation.goal=0.01", "recording.every_s=3600", "stop.seconds=3600"});
+    const std::unique_ptr<RunEngine> engine =
+        std::move(*RunEngine::create(scenario, stripes(), {.folder = {}, .threads = 1}));
+    engine->begin();
+    while (!engine->recorder().isFlushed() && engine->advance()) {
+        engine->recorder().poll();
+    }
+    const double nextS = engine->recorder().nextS();
+    const double spentS = engine->recorder().evaluationCpuSeconds();
+    engine->markAsStopped();
+    engine->halt();
+    engine->finish(engine->conclude());
+    QCOMPARE_LT(kMaxEvaluationShare * nextS, spentS);
 }
 
 QTEST_GUILESS_MAIN(TestTestedWorkers)
