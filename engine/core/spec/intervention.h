@@ -42,6 +42,8 @@ struct Intervention {
     double probability = 0.0;  ///< For `probability`: the new exchange probability.
     CorruptMode mode = CorruptMode::nan;
 
+    /// Returns true if its link settings let no message through.
+    [[nodiscard]] bool cutsLinks() const { return packetLoss >= 1.0 || loss >= 1.0; }
     bool operator==(const Intervention&) const = default;
 };
 

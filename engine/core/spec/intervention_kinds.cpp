@@ -106,7 +106,7 @@ const std::vector<InterventionKindInfo>& interventionKinds()
 InterventionTexts interventionTextsOf(const Intervention& intervention)
 {
     InterventionTexts texts = interventionKindInfo(intervention.kind).texts;
-    const bool isCut = intervention.packetLoss >= 1.0 || intervention.loss >= 1.0;
+    const bool isCut = intervention.cutsLinks();
     if (intervention.kind == InterventionKind::slow && isRecovery(intervention)) {
         texts.mark = GOSSIP_TEXT("%1 at normal speed");
         texts.began = GOSSIP_TEXT("Back to normal speed");

@@ -6,7 +6,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <functional>
+#include <span>
 #include <utility>
 
 namespace gossip {
@@ -342,6 +344,7 @@ void ActiveInterventions::refresh()
     std::fill(m_sides.begin(), m_sides.end(), 0);
     m_globalOverrides = {};
     m_links.clear();
+    m_hasCutBetweenPair = false;
     m_activeIndices.clear();
     for (std::size_t place = 0; place < m_all.size(); ++place) {
         if (!m_all[place].isActive()) {
@@ -408,6 +411,7 @@ void ActiveInterventions::applyLinkFault(const Intervention& intervention)
 {
     if (intervention.workers.empty()) {
         overrideSettings(m_links[keyOf(replicaOf(intervention.from), replicaOf(intervention.to))], intervention);
+        m_hasCutBetweenPair |= intervention.cutsLinks();
     }
     for (const int worker : intervention.workers) {
         overrideSettings(m_links[keyOf(replicaOf(worker), kAnyReplica)], intervention);
@@ -468,9 +472,27 @@ void ActiveInterventions::overrideSettings(LinkSettings& settings, const Interve
 
 NetworkSpec ActiveInterventions::link(int from, int to) const
 {
-    if (m_links.empty()) {
-        return m_globalSpec;
+    return m_links.empty() ? m_globalSpec : networkWith(m_network, overridesOf(from, to));
+}
+
+double ActiveInterventions::cutSinceS(int a, int b) const
+{
+    double sinceS = std::numeric_limits<double>::infinity();
+    if (!link(a, b).losesEverything() && !link(b, a).losesEverything()) {
+        return sinceS;
     }
+    for (const LinkSettings& settings : {overridesOf(a, b), overridesOf(b, a)}) {
+        for (const LinkSetting& loss : std::span(settings).last<2>()) {
+            if (loss.precedence > 0 && loss.value >= 1.0) {
+                sinceS = std::min(sinceS, m_all[m_activeIndices[loss.precedence - 1]].intervention.atS);
+            }
+        }
+    }
+    return std::isinf(sinceS) ? 0.0 : sinceS;  // The scenario's own network is cut from the start.
+}
+
+ActiveInterventions::LinkSettings ActiveInterventions::overridesOf(int from, int to) const
+{
     LinkSettings latest = m_globalOverrides;
     for (const std::uint64_t key : {keyOf(replicaOf(from), replicaOf(to)), keyOf(replicaOf(from), kAnyReplica),
                                     keyOf(replicaOf(to), kAnyReplica)}) {
@@ -485,7 +507,7 @@ NetworkSpec ActiveInterventions::link(int from, int to) const
             }
         }
     }
-    return networkWith(m_network, latest);
+    return latest;
 }
 
 NetworkSpec ActiveInterventions::networkWith(NetworkSpec spec, const LinkSettings& settings)

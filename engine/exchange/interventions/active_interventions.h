@@ -105,6 +105,10 @@ public:
     {
         return !isPartitionedBetween(from, to) && !link(from, to).losesEverything();
     }
+    /// Returns since when the link between \p a and \p b has lost everything in some direction, or else infinity.
+    [[nodiscard]] double cutSinceS(int a, int b) const;
+    /// Returns true if a single link may be cut, so that two replicas can reach a third one but not each other.
+    [[nodiscard]] bool hasCutBetweenPair() const { return m_hasCutBetweenPair; }
     /// Returns true if interventions affect individual links, so that links, and the two directions of a link, may
     /// differ.
     [[nodiscard]] bool hasLinkFaults() const { return !m_links.empty(); }
@@ -147,6 +151,7 @@ private:
     [[nodiscard]] int replicaCount() const { return int(m_sides.size()); }
     [[nodiscard]] bool exists(int id) const;
     void overrideSettings(LinkSettings& settings, const Intervention& intervention) const;
+    [[nodiscard]] LinkSettings overridesOf(int from, int to) const;
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Intervention& intervention) const;
     [[nodiscard]] bool overlapsTimedIntervention(const Intervention& intervention) const;
@@ -178,6 +183,7 @@ private:
     /// Overrides for individual links and replicas, keyed by keyOf().
     std::unordered_map<std::uint64_t, LinkSettings> m_links;
     std::vector<int> m_sides;
+    bool m_hasCutBetweenPair = false;
 };
 
 }  // namespace gossip

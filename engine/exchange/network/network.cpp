@@ -345,12 +345,6 @@ bool Network::connected(int a, int b) const
     return !m_activeInterventions->isPartitionedBetween(a, b);
 }
 
-bool Network::canExchange(int a, int b) const
-{
-    const Lock lock(m_mutex);
-    return m_activeInterventions->canDeliver(a, b) && m_activeInterventions->canDeliver(b, a);
-}
-
 ExchangeRow& Network::row(int from, int to)
 {
     if (!m_countsPairs) {

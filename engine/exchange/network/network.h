@@ -84,8 +84,6 @@ public:
     /// apply.
     void setActiveInterventions(std::shared_ptr<const ActiveInterventions> active);
     [[nodiscard]] bool connected(int a, int b) const;  ///< True unless a partition separates the replicas.
-    /// Returns true if they are connected, and their link is cut in neither direction.
-    [[nodiscard]] bool canExchange(int a, int b) const;
 
     /// The numbers of messages, and the bytes sent, over all links.
     struct Totals {

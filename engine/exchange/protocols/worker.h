@@ -102,9 +102,11 @@ public:
     [[nodiscard]] const Topology& topology() const { return *m_parts.topology; }
     /// Returns the workers to which the topology lets this one send at its current step, reachable or not.
     [[nodiscard]] Neighbors neighbors() const { return topology().out(id(), *m_parts.steps); }
-    /// Returns true if \p replica is alive and not separated from this worker by a partition or a cut link. The model
-    /// assumes that a failed connection is detected immediately.
+    /// Returns true if \p replica is alive and not separated from this worker. A crash and a partition are noticed at
+    /// once, and a cut link when it has outlasted timeoutS().
     [[nodiscard]] virtual bool canReach(int replica) const = 0;
+    /// Returns this worker and others that it can reach, all of which can also reach each other and get the same set.
+    [[nodiscard]] virtual WorkerSet mutuallyReachableWorkers() const = 0;
     /// Returns how many times as often as the others this worker must push to send as much as it receives. It is 1,
     /// except on a real PC that is the only one that some others can reach, as behind firewalls.
     [[nodiscard]] virtual double pushFactor() const = 0;

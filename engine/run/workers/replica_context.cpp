@@ -15,17 +15,12 @@ namespace gossip {
 
 namespace {
 
-/// Returns when the latest fault that cuts a link began, or 0 if there is none.
-double latestCutS(const ActiveInterventions& interventions)
+/// Returns true unless \p a and \p b have given each other up. They notice a partition at once. Retransmissions bridge
+/// a brief cut, so only one that has outlasted the timeout counts.
+bool areInTouch(const ActiveInterventions& interventions, int a, int b, double nowS, double timeoutS)
 {
-    double beganS = 0.0;
-    for (const InterventionInstance& instance : interventions.active()) {
-        const Intervention& fault = instance.intervention;
-        if (fault.packetLoss >= 1.0 || fault.loss >= 1.0) {
-            beganS = std::max(beganS, fault.atS);
-        }
-    }
-    return beganS;
+    return !interventions.isPartitionedBetween(a, b) &&
+           (timeoutS <= 0.0 || nowS < interventions.cutSinceS(a, b) + timeoutS);
 }
 
 /// Corrupts the values that a Byzantine worker sends.
@@ -108,14 +103,37 @@ RunningAverage* ReplicaContext::runningAverage()
 bool ReplicaContext::canReach(int replica) const
 {
     requireReplica(replica);
-    if (!m_shared.at(replica).isAlive() || !m_shared.network.connected(m_replica.id, replica)) {
-        return false;
+    return m_shared.at(replica).isAlive() &&
+           areInTouch(*m_shared.activeInterventions(), id(), replica, nowS(), timeoutS());
+}
+
+WorkerSet ReplicaContext::mutuallyReachableWorkers() const
+{
+    const std::shared_ptr<const ActiveInterventions> interventions = m_shared.activeInterventions();
+    if (!interventions->hasCutBetweenPair()) {
+        return reachableWorkers(*this);
     }
-    if (timeoutS() <= 0.0 || m_shared.network.canExchange(m_replica.id, replica)) {
-        return true;
+    // Each worker joins the first group of which it reaches everybody, so that all find the same groups.
+    std::vector<std::vector<int>> groups;
+    std::size_t own = 0;
+    for (int worker = 0; worker < workers(); ++worker) {
+        if (worker != id() && !m_shared.at(worker).isAlive()) {
+            continue;
+        }
+        const auto isReached = [&](int other) { return areInTouch(*interventions, worker, other, nowS(), timeoutS()); };
+        auto group =
+            std::ranges::find_if(groups, [&](const auto& each) { return std::ranges::all_of(each, isReached); });
+        if (group == groups.end()) {
+            group = groups.emplace(group);
+        }
+        group->push_back(worker);
+        own = worker == id() ? std::size_t(group - groups.begin()) : own;
     }
-    // Retransmissions bridge a brief cut, so only one that has outlasted the timeout counts.
-    return nowS() < latestCutS(*m_shared.activeInterventions()) + timeoutS();
+    WorkerSet members;
+    for (const int worker : groups[own]) {
+        members.insert(worker);
+    }
+    return members;
 }
 
 bool ReplicaContext::linkIsFree(std::size_t receivers) const

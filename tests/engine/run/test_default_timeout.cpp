@@ -18,6 +18,7 @@ class TestDefaultTimeout : public QObject {
 private Q_SLOTS:
     void aLostPeerIsGivenUp_data();
     void aLostPeerIsGivenUp();
+    void aCutBetweenTwoWorkersStallsNoAverage();
     void aSlowPeerIsAwaited_data() { aLostPeerIsGivenUp_data(); }
     void aSlowPeerIsAwaited();
     void inRealTimeItFollowsTheMeasuredSteps();
@@ -58,6 +59,25 @@ void TestDefaultTimeout::aLostPeerIsGivenUp()
         // AD-PSGD draws a partner for every step, and waits out the timeout whenever that is the lost one.
         const std::uint64_t least = protocol == "ad-psgd" ? undisturbed / 7 : undisturbed / 2;
         QVERIFY2(steps > least, qPrintable(QStringLiteral("%1: %2 of %3").arg(fault).arg(steps).arg(undisturbed)));
+    }
+}
+
+void TestDefaultTimeout::aCutBetweenTwoWorkersStallsNoAverage()
+{
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (!protocol.barrier || protocol.hasServer) {
+            continue;
+        }
+        const auto id = QString::fromStdString(protocol.id);
+        const std::uint64_t undisturbed = runWith(id, {}).final.workers[0].steps;
+        for (const char* fault : {R"(faults=[{"at_s": 2, "kind": "link", "from": 0, "to": 2, "loss": 1}])",
+                                  R"(faults=[{"at_s": 2, "kind": "link", "from": 3, "to": 0, "packet_loss": 1}])"}) {
+            for (const WorkerRow& worker : runWith(id, {fault}).final.workers) {
+                QVERIFY2(
+                    worker.steps > undisturbed * 3 / 4,
+                    qPrintable(QStringLiteral("%1, %2: %3 of %4").arg(id, fault).arg(worker.steps).arg(undisturbed)));
+            }
+        }
     }
 }
 

@@ -175,7 +175,7 @@ void GlobalAverage::afterStep(Worker& worker)
 void GlobalAverage::beginAverage(Worker& worker)
 {
     if (worker.timeoutS() > 0.0) {  // Workers that were excluded after a timeout are readmitted.
-        WorkerSet reachable = reachableWorkers(worker);
+        WorkerSet reachable = worker.mutuallyReachableWorkers();
         if (reachable.size() > m_members->workers.size()) {
             setMembership(nextVersion(worker), std::move(reachable));
         }
@@ -551,7 +551,7 @@ void GlobalAverage::onTimer(Worker& worker, std::uint32_t token)
     if (!m_isAveraging || token != timerToken()) {
         return;
     }
-    WorkerSet reachable = reachableWorkers(worker);
+    WorkerSet reachable = worker.mutuallyReachableWorkers();
     // A stalled attempt restarts even if all members are reachable. The new version makes them compare their states
     // (see adoptMembership()), which helps if they are waiting in different rounds.
     const bool isStalled = m_stage == m_stageAtTimer;
