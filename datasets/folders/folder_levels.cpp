@@ -59,7 +59,7 @@ bool isUnlikeSite(const std::string& name)
     const auto isInName = [&folded](std::string_view word) { return folded.find(word) != std::string::npos; };
     const bool hasOtherWord =
         std::ranges::any_of(pathComponents("lot/batch/aug/copy/orig/raw/ロット/コピー"), isInName);
-    return hasOtherWord || std::ranges::any_of(folded, isAsciiDigit) || splitOfFolder(name).has_value();
+    return hasOtherWord || containsDigit(folded) || splitOfFolder(name).has_value();
 }
 
 std::string levelsSetting(std::span<const FolderRole> roles)
@@ -194,9 +194,7 @@ void FolderLevels::proposePartLevels(std::span<const Sample> samples)
 bool FolderLevels::Level::holdsParts() const
 {
     constexpr std::size_t kMinNames = 10;
-    const auto isNumbered = [](const std::string& name) {
-        return std::ranges::any_of(name, isAsciiDigit) && !hasSiteWord(name);
-    };
+    const auto isNumbered = [](const std::string& name) { return containsDigit(name) && !hasSiteWord(name); };
     return names.size() >= kMinNames && images <= kUsualMaxPhotos * folders.size() &&
            std::ranges::all_of(names, isNumbered);
 }

@@ -79,8 +79,7 @@ std::vector<std::string_view> fieldsOfName(const Sample& sample)
 std::vector<std::string_view> fieldsWithNumbersFirst(const Sample& sample)
 {
     std::vector<std::string_view> fields = fieldsOfName(sample);
-    std::stable_partition(fields.begin() + 1, fields.end(),
-                          [](std::string_view field) { return std::ranges::any_of(field, isAsciiDigit); });
+    std::stable_partition(fields.begin() + 1, fields.end(), containsDigit);
     return fields;
 }
 

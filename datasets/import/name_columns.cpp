@@ -21,11 +21,6 @@ namespace {
 
 using Meaning = NameColumn::Meaning;
 
-bool containsDigit(std::string_view value)
-{
-    return std::ranges::any_of(value, isAsciiDigit);
-}
-
 /// Returns the last number in \p value, which has a digit. One that is too large gives the largest number.
 std::size_t lastNumberIn(std::string_view value)
 {

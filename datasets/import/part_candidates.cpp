@@ -313,11 +313,10 @@ std::vector<PartCandidate> CandidateSearch::run() const
 /// Returns true if some names have a number in the place where others have a word before their numbers.
 bool wordsShiftNumbers(std::span<const Sample> samples)
 {
-    const auto hasDigit = [](std::string_view field) { return std::ranges::any_of(field, isAsciiDigit); };
     std::array<std::size_t, kMaxNameFields + 1> numbers{};
     std::array<std::size_t, kMaxNameFields + 1> words{};
-    const auto countNumbers = [&hasDigit](const Sample& each) {
-        return std::ranges::count_if(fieldsOfName(each), hasDigit) - int(hasDigit(folderPartOf(each.name)));
+    const auto countNumbers = [](const Sample& each) {
+        return std::ranges::count_if(fieldsOfName(each), containsDigit) - int(containsDigit(folderPartOf(each.name)));
     };
     std::vector<std::ptrdiff_t> counts;
     std::ranges::transform(samples, std::back_inserter(counts), countNumbers);
@@ -329,7 +328,7 @@ bool wordsShiftNumbers(std::span<const Sample> samples)
         const std::vector<std::string_view> fields = fieldsOfName(sample);
         bool isBeforeNumber = false;
         for (std::size_t field = fields.size() - 1; field > 0; --field) {
-            const bool isNumber = hasDigit(fields[field]);
+            const bool isNumber = containsDigit(fields[field]);
             numbers[field] += std::size_t(isNumber);
             words[field] += std::size_t(!isNumber && isBeforeNumber);
             isBeforeNumber |= isNumber;

@@ -237,8 +237,7 @@ Guess guessRules(const Naming& all)
 /// Like guessRules(), but names the lengths of the names if too many sites would have to be named.
 Guess guessStorableRules(Naming all)
 {
-    constexpr std::size_t kMaxPatternLength = 200;  // This is the limit of `dataset.import.part_pattern`.
-    const auto isTooLong = [](const PartRule& rule) { return patternOfRule(rule).size() > kMaxPatternLength; };
+    const auto isTooLong = [](const PartRule& rule) { return patternOfRule(rule).size() > kMaxPartPatternLength; };
     Guess guess = guessRules(all);
     if (!guess.rules.empty() && isTooLong(guess.rules.front())) {
         const PartNumbers bySite = groupsByRule(all.samples, guess.rules.front());

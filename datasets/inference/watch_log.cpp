@@ -5,6 +5,7 @@
 #include "engine/core/checksum.h"
 #include "engine/core/platform/file_handle.h"
 #include "engine/core/text/csv_header.h"
+#include "engine/core/version.h"
 
 #include <algorithm>
 #include <charconv>
@@ -104,9 +105,7 @@ Result<void> checkJournalVersion(const std::string& path)
         std::from_chars(line.data() + kJournalTitle.size(), line.data() + line.size(), version);
     }
     if (version > kJournalVersion) {
-        return error(GOSSIP_TEXT("%1 was written by a newer version of Gossip Lab. Update Gossip Lab, or choose "
-                                 "another name for the log."),
-                     {path});
+        return newerVersionError(path);
     }
     return {};
 }

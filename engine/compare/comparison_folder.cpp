@@ -8,9 +8,7 @@
 #include "engine/compare/trial_directory.h"
 #include "engine/core/json/json_document.h"
 #include "engine/core/platform/files.h"
-#include "engine/core/spec/import_spec.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/scenario/migrations.h"
 
 #include <filesystem>
 #include <optional>
@@ -77,15 +75,7 @@ Result<ComparisonPlan> compare::readPlan(const std::string& folder)
         return error(GOSSIP_TEXT("%1 is damaged: %2"),
                      {(fs::path(folder) / kPlanFile).string(), document.error().message});
     }
-    // An earlier version's plan may hold the scenario as its user wrote it, which does not tell that version's split.
-    const Result<Scenario> stored = readFolderScenario(folder);
-    if (stored && hasEarlierPartRule(stored->dataset) && findValue(*document, "scenario.dataset.path") != nullptr) {
-        Json migrated = *document;
-        migrated.merge_patch(
-            {{"scenario", {{"dataset", {{"import", {{"part_pattern", stored->dataset.import->partPattern}}}}}}}});
-        return readComparison(migrated.dump(), folder);
-    }
-    return readComparison(*text, folder);
+    return readComparison(withEarlierPartRule(*document, folder).value_or(*text), folder);
 }
 
 Result<void> compare::writePlan(const ComparisonPlan& plan, const std::string& folder)

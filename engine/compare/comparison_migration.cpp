@@ -2,8 +2,12 @@
 #include "engine/compare/comparison_migration.h"
 
 #include "engine/compare/plan/planning.h"
+#include "engine/core/spec/import_spec.h"
+#include "engine/core/version.h"
 #include "engine/run/folder/csv_reader.h"
+#include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_migration.h"
+#include "engine/scenario/migrations.h"
 
 #include <algorithm>
 #include <map>
@@ -80,7 +84,7 @@ Result<void> migratePlanKeys(Json& file, const std::string& folder)
         return {};
     }
     if (versionOfPlan(file) > kResultVersion) {
-        return newerVersionError(folder, versionOfPlan(file));
+        return newerVersionError(folder);
     }
     // Version 3.0 stored a list of learning rates to tune with. The search takes the place of one that is not empty.
     if (!file.value("learning_rates", Json()).empty()) {
@@ -90,6 +94,17 @@ Result<void> migratePlanKeys(Json& file, const std::string& folder)
         file.erase(key);
     }
     return {};
+}
+
+std::optional<std::string> withEarlierPartRule(Json stored, const std::string& folder)
+{
+    const Result<Scenario> scenario = readFolderScenario(folder);
+    if (!scenario || !hasEarlierPartRule(scenario->dataset) || findValue(stored, "scenario.dataset.path") == nullptr) {
+        return std::nullopt;
+    }
+    stored.merge_patch(
+        {{"scenario", {{"dataset", {{"import", {{"part_pattern", scenario->dataset.import->partPattern}}}}}}}});
+    return stored.dump();
 }
 
 Result<void> migratePlan(ComparisonPlan& plan, const Json& stored, const std::string& folder)

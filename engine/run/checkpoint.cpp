@@ -5,6 +5,7 @@
 #include "engine/core/platform/files.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/spec/import_spec.h"
+#include "engine/core/version.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_migration.h"
@@ -225,7 +226,7 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
         return checkpoint->finishReading().error();
     }
     if (checkpoint->m_version > kResultVersion) {
-        return newerVersionError(folder, checkpoint->m_version);
+        return newerVersionError(folder);
     }
     return checkpoint;
 }

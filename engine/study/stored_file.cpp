@@ -3,6 +3,7 @@
 
 #include "engine/core/little_endian.h"
 #include "engine/core/platform/files.h"
+#include "engine/core/version.h"
 
 #include <filesystem>
 
@@ -23,11 +24,6 @@ Error damagedFileError(const std::string& path)
     return error(GOSSIP_TEXT("%1 is damaged, and was not changed. Restore it from a backup, or move it away to go on "
                              "without it."),
                  {path});
-}
-
-Error newerVersionError(const std::string& path)
-{
-    return error(GOSSIP_TEXT("%1 is from a newer version of Gossip Lab, and was not changed. Open it there."), {path});
 }
 
 Error refusedArchiveError(const std::string& path, std::string_view bytes)

@@ -12,7 +12,6 @@ Result<std::optional<std::string>> readIfPresent(const std::string& path, std::s
 
 /// Returns the error for a file that a study can do without.
 Error damagedFileError(const std::string& path);
-Error newerVersionError(const std::string& path);
 /// Says why fromBytes() has refused the \p bytes of the file \p path.
 Error refusedArchiveError(const std::string& path, std::string_view bytes);
 

@@ -3,6 +3,7 @@
 
 #include "engine/core/platform/file_handle.h"
 #include "engine/core/platform/files.h"
+#include "engine/core/version.h"
 #include "engine/study/predicted_samples.h"
 #include "engine/study/stored_file.h"
 #include "engine/study/study_folder.h"

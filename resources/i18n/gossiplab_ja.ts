@@ -8545,10 +8545,6 @@
         <translation>ハートビートの計算値で、通信量には含みません</translation>
     </message>
     <message>
-        <source>%1 was written by version %2 of Gossip Lab. Update the program to open it.</source>
-        <translation>%1はGossip Labのバージョン%2で作成されています。開くにはプログラムを更新してください。</translation>
-    </message>
-    <message>
         <source>%1 (version %2)</source>
         <translation>%1（バージョン%2）</translation>
     </message>
@@ -8593,20 +8589,12 @@
         <translation>%1は端が真っ黒です。書き込み途中の可能性があるため、%2秒待ちます。</translation>
     </message>
     <message>
-        <source>%1 was written by a newer version of Gossip Lab. Update Gossip Lab, or choose another name for the log.</source>
-        <translation>%1は新しいバージョンのGossip Labで作成されています。Gossip Labを更新するか、ログに別の名前を選んでください。</translation>
-    </message>
-    <message>
         <source>%1 has a fixed input size, which its script and your programs rely on. Export with a fixed input size again (%2), or choose another name.</source>
         <translation>%1は入力サイズが固定のモデルで、付属のスクリプトやお使いのプログラムはそれを前提としています。今回も入力サイズを固定（%2）してエクスポートするか、別の名前を選んでください。</translation>
     </message>
     <message>
         <source>%1 takes images of any size, which its examples and your programs rely on. This export has a fixed input size, so choose another name for it.</source>
         <translation>%1は任意のサイズの画像を入力できるモデルで、サンプルコードやお使いのプログラムはそれを前提としています。今回のモデルは入力サイズが固定のため、別の名前を選んでください。</translation>
-    </message>
-    <message>
-        <source>The model %1 was written by a newer version of Gossip Lab. Update Gossip Lab to use it.</source>
-        <translation>モデル%1は新しいバージョンのGossip Labで作成されています。使用するにはGossip Labを更新してください。</translation>
     </message>
     <message>
         <source>This workbook names every sample and its part, with its class and scores. It holds no images and no measured values.</source>
@@ -8641,12 +8629,12 @@
         <translation>%1は壊れています。変更はしていません。バックアップから復元してください。このファイルなしで続けるには、別の場所に移動してください。</translation>
     </message>
     <message>
-        <source>%1 is from a newer version of Gossip Lab, and was not changed. Open it there.</source>
-        <translation>%1は新しいバージョンのGossip Labで作成されています。変更はしていません。そのバージョンで開いてください。</translation>
-    </message>
-    <message>
         <source>%1 = %2 (parts: %3)</source>
         <translation>%1 = %2（製品数：%3）</translation>
+    </message>
+    <message>
+        <source>%1 is from a newer version of Gossip Lab, and was not changed. Update Gossip Lab to open it.</source>
+        <translation>%1 は新しいバージョンの Gossip Lab で作成されたもので、変更していません。開くには Gossip Lab を更新してください。</translation>
     </message>
 </context>
 <context>

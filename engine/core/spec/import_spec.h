@@ -15,6 +15,8 @@
 /// The section `dataset.import` of a scenario. Only the code that reads its options includes this header.
 namespace gossip {
 
+inline constexpr std::size_t kMaxPartPatternLength = 200;
+
 enum class ImportColor { automatic, gray, rgb };
 /// How an image gets the aspect ratio of the samples: by adding a border, by distortion or by cutting off its edges.
 enum class ImportFit { pad, stretch, cut };

@@ -256,9 +256,7 @@ Metadata metadataOf(TrainedModel model)
 Result<void> checkModelVersion(const Metadata& metadata, const std::string& source)
 {
     if (metadata.contains(kModelVersionKey) && metadata.at(kModelVersionKey) != kModelVersion) {
-        return error(
-            GOSSIP_TEXT("The model %1 was written by a newer version of Gossip Lab. Update Gossip Lab to use it."),
-            {source});
+        return newerVersionError(source);
     }
     return {};
 }

@@ -4,6 +4,7 @@
 #include "engine/core/platform/files.h"
 #include "engine/core/platform/folder_lock.h"
 #include "engine/core/spec/intervention_kinds.h"
+#include "engine/core/version.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/cluster_result.h"
@@ -174,7 +175,7 @@ private:
             if (stored->columns.size() < table.columns.size()) {
                 row->version = versionOfEarlierRow(*row);
             } else if (row->version > kResultVersion) {
-                return newerVersionError(m_folder, row->version);
+                return newerVersionError(m_folder);
             }
             lastS = row->timeS;
             ++lines;

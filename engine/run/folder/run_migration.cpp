@@ -2,6 +2,7 @@
 #include "engine/run/folder/run_migration.h"
 
 #include "engine/core/checksum.h"
+#include "engine/core/version.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_tables.h"
@@ -46,12 +47,6 @@ std::string withoutLastFields(std::string line, std::size_t count)
 
 }  // namespace
 
-Error newerVersionError(const std::string& folder, int version)
-{
-    return error(GOSSIP_TEXT("%1 was written by version %2 of Gossip Lab. Update the program to open it."),
-                 {folder, std::to_string(version)});
-}
-
 Result<int> runFolderVersion(const std::string& folder)
 {
     CsvReader reader(folder + '/' + metricsTable().fileName);
@@ -67,7 +62,7 @@ Result<int> runFolderVersion(const std::string& folder)
     int version = 0;
     if (reader.next() && column < reader.fields().size() && parseCsvField(reader.fields()[column], version) &&
         version > kResultVersion) {
-        return newerVersionError(folder, version);
+        return newerVersionError(folder);
     }
     return kResultVersion;
 }

@@ -20,9 +20,6 @@ Result<int> runFolderVersion(const std::string& folder);
 /// Returns true if \p file is the scenario of a run of another version, which only readFolderDocument() reads rightly.
 bool isScenarioOfOtherVersion(const std::string& file);
 
-/// Returns the error for something in \p folder that the newer \p version has written.
-Error newerVersionError(const std::string& folder, int version);
-
 /// Returns the version that measured \p row, which was stored without one.
 int versionOfEarlierRow(const MetricsRow& row);
 

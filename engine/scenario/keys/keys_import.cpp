@@ -174,7 +174,7 @@ void addRoleKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Class pattern in file names"),
                GOSSIP_TEXT(
                    "A regular expression whose one capture group finds the class in a file name, such as ^([^_]+)_."));
-    rows.text("dataset.import.part_pattern", GOSSIP_MEMBER(dataset.import->partPattern), 0, kMaxColumnNameLength)
+    rows.text("dataset.import.part_pattern", GOSSIP_MEMBER(dataset.import->partPattern), 0, kMaxPartPatternLength)
         .texts(GOSSIP_TEXT("Part pattern in file names"),
                GOSSIP_TEXT("The field of the file names that identifies the part, such as field2 or folder+field1, or "
                            "(none). If it is empty, the field that the names suggest is used. A "

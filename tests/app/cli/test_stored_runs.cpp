@@ -232,12 +232,12 @@ void TestStoredRuns::aNewerVersionIsRefused()
     overwrite(metrics, contentOf(metrics).replace(",5\n", ",6,more\n").replace(",version\n", ",version,more\n"));
     for (const char* file : {"run.pdf", "run.csv", "run.xlsx"}) {
         const Ended refused = work.cli({"export", "new/runs/gosgd-1", file});
-        QVERIFY2(refused.err.contains("was written by version 6"), qPrintable(file + refused.err));
+        QVERIFY2(refused.err.contains("is from a newer version"), qPrintable(file + refused.err));
     }
     const QString plan = work.path("new/experiment.json");
     overwrite(plan, contentOf(plan).replace("\"version\": 5", "\"more\": 1, \"version\": 6"));
-    QCOMPARE(work.cli({"compare", "new", "--resume"}).err,
-             "gossiplab-cli: new was written by version 6 of Gossip Lab. Update the program to open it.\n");
+    QCOMPARE(work.cli({"compare", "new", "--resume"}).err, "gossiplab-cli: new is from a newer version of Gossip Lab, "
+                                                           "and was not changed. Update Gossip Lab to open it.\n");
 }
 
 QTEST_GUILESS_MAIN(TestStoredRuns)

@@ -237,7 +237,7 @@ void TestResumedRuns::aNewerCheckpointIsRefusedAndLeftIntact()
     QVERIFY(platform::writeFileAtomically(path, state));
     const CsvFiles files = filesIn(folder());
 
-    QVERIFY(refusal(scenarioFrom(kTraining, {"stop.steps=400"})).find("written by version 6") != std::string::npos);
+    QVERIFY(refusal(scenarioFrom(kTraining, {"stop.steps=400"})).find("from a newer version") != std::string::npos);
     compare(filesIn(folder()), files);
 }
 

@@ -338,9 +338,9 @@ void TestModelFile::aNewerModelIsRefused()
     const auto change = [](auto& proto) { entryOf(proto, "schema_version") = "2"; };
     const Result<TrainedModel> model = fromOnnx(changed(bytesOf(linearModel()), change, true), "m.onnx");
     QVERIFY(!model);
-    QCOMPARE(
-        model.error().str(),
-        std::string("The model m.onnx was written by a newer version of Gossip Lab. Update Gossip Lab to use it."));
+    QCOMPARE(model.error().str(),
+             std::string(
+                 "m.onnx is from a newer version of Gossip Lab, and was not changed. Update Gossip Lab to open it."));
 }
 
 void TestModelFile::unrelatedFilesAreNotReplaced()
