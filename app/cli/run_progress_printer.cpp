@@ -33,7 +33,8 @@ void RunProgressPrinter::update(const RunUpdate& update)
     for (const Event& event : update.delta.events) {
         if (event.kind == EventKind::printed) {
             m_status.printLine(formatFixed(event.timeS, 2) + " s, worker " + event.subject + ": " + event.text);
-        } else if (event.intervention || event.kind == EventKind::diverged || isNodeEvent(event)) {
+        } else if ((event.intervention && !event.intervention->isRandom) || event.kind == EventKind::diverged ||
+                   isNodeEvent(event)) {
             printEvent(event);
         }
     }

@@ -25,7 +25,10 @@ enum class RandomPurpose : std::uint32_t {
     topology,
     speed,
     packet,
-    search = 15  ///< The numbers select the streams, so they must not change.
+    search = 15,  ///< The numbers select the streams, so they must not change.
+    linkDown,
+    pcBusy,
+    pcOff
 };
 
 /// Counter-based generator Philox4x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC 2011).

@@ -3,6 +3,7 @@
 
 #include "engine/core/platform/system_info.h"
 #include "engine/core/spec/intervention_kinds.h"
+#include "engine/core/spec/site_conditions.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -71,6 +72,12 @@ LocalizedText linkSettingsText(const Intervention& intervention)
     }
     if (intervention.loss) {
         add({GOSSIP_TEXT("dropped messages %1"), {formatCompactPercent(*intervention.loss)}});
+    }
+    if (intervention.dropouts) {
+        add({GOSSIP_TEXT("dropouts %1"), {formatCompactPercent(*intervention.dropouts)}});
+    }
+    if (intervention.pc) {
+        add({GOSSIP_TEXT("PC: %1"), {translatable(pcLabel(*intervention.pc))}});
     }
     return all;
 }
@@ -149,6 +156,9 @@ LocalizedText interventionLabel(const Intervention& intervention, const Scenario
     if (info.takes(InterventionField::probability)) {
         return {info.texts.band, {formatCompactPercent(intervention.probability)}};
     }
+    if (info.takes(InterventionField::site)) {
+        return {info.texts.band, {intervention.site}};
+    }
     return {info.texts.band, {formatReplicaNames(intervention.workers, scenario)}};
 }
 
@@ -170,6 +180,9 @@ LocalizedText interventionTargets(const Intervention& intervention, const Scenar
 {
     if (!intervention.workers.empty()) {
         return localizedName(formatReplicaNames(intervention.workers, scenario));
+    }
+    if (!intervention.site.empty()) {
+        return localizedName(intervention.site);
     }
     if (intervention.from != kNoReplica) {
         return {"%1 → %2",

@@ -384,7 +384,7 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
 
 void RunEngine::addCommunicationTo(History& history) const
 {
-    history.network = m_group.activeInterventions()->network();
+    history.network = m_group.activeInterventions()->worstSiteLink();
     const double endS = history.final.metrics.timeS;
     history.exchanges = m_group.network().exchanges(endS);
     history.bytesByReplica = m_group.network().bytesByReplica(endS);

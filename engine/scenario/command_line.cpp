@@ -55,6 +55,9 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
         return std::nullopt;
     }
     std::ranges::copy(differingSettings(tuned->scenario(), scenario), std::back_inserter(settings));
+    if (scenario.sites != tuned->scenario().sites) {
+        settings.push_back("sites=" + fieldValue(scenario, "sites"));
+    }
     if (scenario.interventions != tuned->scenario().interventions) {
         settings.push_back(faultsSetting(scenario));
     }

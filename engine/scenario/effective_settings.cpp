@@ -61,7 +61,8 @@ const char* whyInterventionIsUnused(const Intervention& intervention, const Scen
         return GOSSIP_TEXT("Nothing is trained in this workload.");
     }
     const bool actsOnMessages =
-        !flipsLabels && (target != InterventionTarget::workers || intervention.kind == InterventionKind::corrupt);
+        !flipsLabels && !intervention.pc &&
+        (target != InterventionTarget::workers || intervention.kind == InterventionKind::corrupt);
     if (actsOnMessages && !protocol.exchanges) {
         return GOSSIP_TEXT("This protocol sends no messages.");
     }

@@ -52,6 +52,11 @@ std::vector<FieldInfo> editableFields(const Scenario& scenario)
 
 std::string fieldValue(const Scenario& scenario, std::string_view path)
 {
+    if (const std::optional<scenario::SiteKey> ofSite = scenario::findSiteKey(std::string(path))) {
+        const Json own = Json::parse(fieldValue(scenario, "sites")).value(ofSite->site, Json::object());
+        const std::string name(path.substr(path.rfind('.') + 1));
+        return own.contains(name) ? own[name].dump() : fieldValue(scenario, ofSite->general->info.path);
+    }
     const Key* key = scenario::findKey(path, scenario);
     Json value = key != nullptr ? key->write(scenario) : Json("");
     normalizeWholeNumbers(value);

@@ -26,6 +26,9 @@ std::string overriddenProtocolId(const std::string& path)
 /// Returns the row that describes \p path, or null.
 const scenario::Key* describingKey(const std::string& path)
 {
+    if (const std::optional<scenario::SiteKey> ofSite = scenario::findSiteKey(path)) {
+        return ofSite->general;
+    }
     const std::string protocol = overriddenProtocolId(path);
     for (const scenario::Key* key : scenario::overridableKeys(protocol)) {
         if (path == scenario::overridePath(protocol, *key)) {
@@ -61,6 +64,9 @@ FieldInfo describeKey(const std::string& path)
 LocalizedText keyLabel(const std::string& path)
 {
     const std::string label = describeKey(path).label;
+    if (const std::optional<scenario::SiteKey> ofSite = scenario::findSiteKey(path)) {
+        return {GOSSIP_TEXT("%1: %2"), {ofSite->site, translatable(label)}};
+    }
     const ProtocolInfo* owner = findProtocol(overriddenProtocolId(path));
     if (owner == nullptr) {
         return {label, {}};

@@ -11,9 +11,10 @@
 /// GOSSIP_TEXT for translation.
 namespace gossip {
 
-/// Describes any key that a comparison can vary: a scenario key, a parameter of any protocol or topology, or a
-/// per-protocol override such as "protocol_overrides.easgd.tau". For an override, the returned path is that of the
-/// overridden key. A key without a label uses its path as the label. Lists and objects have no range.
+/// Describes any key that a comparison can vary: a scenario key, a parameter of any protocol or topology, a site's
+/// value such as "sites.A.latency_ms", or a per-protocol override such as "protocol_overrides.easgd.tau". For the last
+/// two, the returned path is that of the overridden key. A key without a label uses its path as the label. Lists and
+/// objects have no range.
 FieldInfo describeKey(const std::string& path);
 /// Returns the label of a key, such as "Gossip probability". The label of a per-protocol override is prefixed with
 /// the protocol's name.

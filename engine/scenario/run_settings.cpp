@@ -95,7 +95,7 @@ RunSettings settingsInEffect(const Scenario& scenario)
         }
     }
     settings["faults"] = fieldValue(used, "faults");
-    for (const char* key : {"workers.speed", "topology_changes"}) {  // No form has a field for these.
+    for (const char* key : {"workers.speed", "topology_changes", "sites"}) {  // No form has a field for these.
         if (hasEffect(used, key)) {
             settings[key] = fieldValue(used, key);
         }

@@ -4,6 +4,7 @@
 #include "engine/core/list_search.h"
 #include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/utf8.h"
+#include "engine/scenario/site_names.h"
 
 #include <algorithm>
 #include <map>
@@ -38,6 +39,12 @@ void nameWorkerAfterItsSites(WorkersSpec& workers, int worker)
     nameWorker(workers, worker, truncateForDisplay(nameAfterSites(sitesOfWorker(workers, worker)), kMaxSitesInName));
 }
 
+/// Returns the name under which \p worker would be in `sites`, if it is in none of `workers.groups`.
+std::string nameAsSite(const WorkersSpec& workers, int worker)
+{
+    return workers.names.empty() ? std::to_string(worker) : workers.names[std::size_t(worker)];
+}
+
 /// Adds \p change to the number of every worker from \p first on, wherever \p scenario gives one.
 void shiftWorkerNumbers(Scenario& scenario, int first, int change)
 {
@@ -51,6 +58,12 @@ void shiftWorkerNumbers(Scenario& scenario, int first, int change)
         labelNoise[shifted(worker)] = share;
     }
     scenario.dataset.labelNoiseByWorker = std::move(labelNoise);
+    renameSites(scenario, [&](const std::string& site) {
+        const WorkersSpec& workers = scenario.workers;
+        const bool isNumber =
+            workers.names.empty() && std::ranges::count(workers.groups, site, &Groups::value_type::first) == 0;
+        return isNumber ? std::to_string(shifted(std::stoi(site))) : site;
+    });
     for (Intervention& intervention : scenario.interventions) {
         shiftAll(intervention.workers);
         std::ranges::for_each(intervention.groups, shiftAll);
@@ -144,7 +157,7 @@ int sideSize(const Intervention& partition, int worker, int count)
     return unlisted;
 }
 
-/// Returns true if a fault names \p worker, or if it has a speed or label noise of its own.
+/// Returns true if a fault names \p worker, or if it has a speed, label noise, a link or a PC of its own.
 bool isSingledOut(const Scenario& scenario, int worker)
 {
     const std::vector<double>& speeds = scenario.workers.speed;
@@ -152,7 +165,8 @@ bool isSingledOut(const Scenario& scenario, int worker)
     const auto namesWorker = [worker](const Intervention& intervention) {
         return contains(intervention.workers, worker) || intervention.from == worker || intervention.to == worker;
     };
-    return hasOwnSpeed || scenario.dataset.labelNoiseByWorker.contains(worker) ||
+    return hasOwnSpeed || scenario.sites.contains(nameAsSite(scenario.workers, worker)) ||
+           scenario.dataset.labelNoiseByWorker.contains(worker) ||
            std::ranges::any_of(scenario.interventions, namesWorker);
 }
 
@@ -219,6 +233,11 @@ void eraseElementOf(std::vector<T>& perWorker, int worker)
 
 void removeWorker(Scenario& scenario, int removed)
 {
+    if (sitesOfWorker(scenario.workers, removed).empty()) {
+        const std::string gone = nameAsSite(scenario.workers, removed);
+        renameSites(scenario,
+                    [&](const std::string& site) { return site == gone ? std::nullopt : std::optional(site); });
+    }
     eraseElementOf(scenario.workers.names, removed);
     eraseElementOf(scenario.workers.speed, removed);
     eraseElementOf(scenario.startValues, removed);

@@ -55,6 +55,8 @@ inline Intervention randomFault(RandomStream& random, bool corrupts, bool server
     case InterventionKind::crash:
     case InterventionKind::rejoin:
     case InterventionKind::corrupt:
+    case InterventionKind::dropout:
+    case InterventionKind::site:
         break;
     }
     return fault;

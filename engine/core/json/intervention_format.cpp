@@ -3,6 +3,7 @@
 
 #include "engine/core/json/intervention_detail.h"
 #include "engine/core/spec/intervention_kinds.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ namespace gossip {
 namespace {
 
 constexpr std::size_t kMaxInterventions = 10000;
+constexpr std::size_t kMaxSiteNameLength = 100;
 constexpr double kMaxDelayMs = 60000;
 constexpr double kMaxSlowdownFactor = 1000;
 constexpr const char* kNoNumbersMessage = GOSSIP_TEXT("%1: the list is empty; it must contain at least one number");
@@ -21,6 +23,7 @@ constexpr const char* kNoNumbersMessage = GOSSIP_TEXT("%1: the list is empty; it
 struct InterventionScope {
     int lastWorker;
     ValueFormat<std::vector<std::vector<int>>> sides;  ///< The format of the sides of a network partition.
+    ValueFormat<std::string> site = textOf(1, kMaxSiteNameLength);
 };
 
 /// The format of a worker's index from 0 to \p lastWorker, or of "server".
@@ -100,6 +103,11 @@ ObjectFields<Intervention> interventionKeysOf(InterventionField field, const Int
                 {"to", &Intervention::to, replicaFormat(last).omittedAt(kNoReplica)}};
     case InterventionField::groups:
         return {{"groups", &Intervention::groups, scope.sides}};
+    case InterventionField::site:
+        return {{"site", &Intervention::site, scope.site}};
+    case InterventionField::randomFaults:
+        return {{"dropouts", &Intervention::dropouts, optionalOf(faultShareFormat())},
+                {"pc", &Intervention::pc, optionalOf(enumOf<PcKind>())}};
     case InterventionField::factor:
         return {{"factor", &Intervention::factor, numberIn<double>(1, kMaxSlowdownFactor)}};
     case InterventionField::linkSettings:
@@ -173,7 +181,8 @@ Result<Intervention> readIntervention(const Json& json, const std::string& path,
         GOSSIP_TRY(requireFaultyLink(intervention, path));
     }
     const bool hasLinkSetting = intervention.latencyMs || intervention.jitterMs || intervention.bandwidthMbps ||
-                                intervention.packetLoss || intervention.loss;
+                                intervention.packetLoss || intervention.loss || intervention.dropouts ||
+                                intervention.pc;
     if (info.takes(InterventionField::linkSettings) && !hasLinkSetting) {
         return error(
             GOSSIP_TEXT(
@@ -193,6 +202,7 @@ ObjectFields<Intervention> eventInterventionFields(InterventionKind kind)
     const auto sides = listOf(listOf(replicaFormat(kMaxWorkers - 1), kMaxWorkers), kMaxWorkers);
     ObjectFields<Intervention> fields = interventionFields(interventionKindInfo(kind), {kMaxWorkers - 1, sides});
     std::erase_if(fields, [](const auto& field) { return field.key == "at_s" || field.key == "kind"; });
+    fields.emplace_back("random", &Intervention::isRandom, numberIn<bool>(0, 1).omittedAt(false));
     return fields;
 }
 
@@ -206,6 +216,31 @@ ValueFormat<std::vector<int>> indicesFormat(int maximum)
 ValueFormat<std::vector<int>> replicasFormat(int lastWorker)
 {
     return distinctListOf(replicaFormat(lastWorker), kMaxWorkers).nonEmpty(kNoNumbersMessage);
+}
+
+ValueFormat<double> faultShareFormat()
+{
+    return {[](const Json& json, const std::string& path) -> Result<double> {
+        if (const Result<double> share = readNumber(json, path, 0.0, kMaxFaultShare)) {
+            return share;
+        }
+        return error(GOSSIP_TEXT("%1: %2 is not a possible share of the time; write a fraction from 0 to %3, such as "
+                                 "0.1 for 10 %. For a lasting failure, schedule a fault"),
+                     {path, formatForError(json), formatForError(kMaxFaultShare)});
+    }};
+}
+
+Result<void> requireSite(const WorkersSpec& workers, const std::string& name, const std::string& path)
+{
+    std::vector<std::string> names;
+    for (const auto& [site, members] : allSites(workers)) {
+        if (site == name) {
+            return {};
+        }
+        names.push_back(site);
+    }
+    return error(GOSSIP_TEXT("%1: there is no site %2; use one of %3, or add it to workers.groups"),
+                 {path, formatForError(Json(name)), formatNameList(names)});
 }
 
 Result<double> readBandwidth(const Json& json, const std::string& path)
@@ -222,7 +257,9 @@ Result<double> readBandwidth(const Json& json, const std::string& path)
 
 ValueFormat<std::vector<Intervention>> interventionsFormat(const WorkersSpec& workers)
 {
-    const InterventionScope scope{workers.count - 1, partitionFormat(workers)};
+    InterventionScope scope{workers.count - 1, partitionFormat(workers)};
+    scope.site = scope.site.checkedBy(
+        [&workers](const std::string& name, const std::string& path) { return requireSite(workers, name, path); });
     const auto read = [scope](const Json& json, const std::string& path) {
         return readIntervention(json, path, scope);
     };

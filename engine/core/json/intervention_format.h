@@ -22,6 +22,11 @@ ValueFormat<std::vector<int>> replicasFormat(int lastWorker);
 /// outlive the result.
 ValueFormat<std::vector<Intervention>> interventionsFormat(const WorkersSpec& workers);
 
+/// The share of the time for which something fails at random.
+ValueFormat<double> faultShareFormat();
+/// Fails unless \p name is one of allSites().
+Result<void> requireSite(const WorkersSpec& workers, const std::string& name, const std::string& path);
+
 /// Reads a bandwidth in Mbit/s: either 0 (unlimited) or a value large enough for every transfer to finish in finite
 /// time.
 Result<double> readBandwidth(const Json& json, const std::string& path);

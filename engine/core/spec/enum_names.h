@@ -112,6 +112,14 @@ struct EnumNames<CorruptMode> {
 };
 
 template <>
+struct EnumNames<PcKind> {
+    static constexpr std::array<std::pair<PcKind, const char*>, 4> kAll{{{PcKind::alwaysOn, "always-on"},
+                                                                         {PcKind::slow, "slow"},
+                                                                         {PcKind::busy, "busy"},
+                                                                         {PcKind::switchedOff, "switched-off"}}};
+};
+
+template <>
 struct EnumNames<Optimizer> {
     static constexpr std::array<std::pair<Optimizer, const char*>, 2> kAll{
         {{Optimizer::sgd, "sgd"}, {Optimizer::adamw, "adamw"}}};

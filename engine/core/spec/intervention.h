@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/site_spec.h"
+
 #include <optional>
+#include <string>
 #include <vector>
 
 /// The entries of a scenario's `faults` timeline.
@@ -9,7 +12,19 @@ namespace gossip {
 
 /// Each kind has a row in the table of intervention_kinds.h. Checkpoints and wire messages store the numeric values, so
 /// new kinds go at the end.
-enum class InterventionKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
+enum class InterventionKind {
+    crash,
+    rejoin,
+    slow,
+    partition,
+    heal,
+    link,
+    network,
+    corrupt,
+    probability,
+    dropout,
+    site
+};
 /// What a Byzantine worker does: it falsifies the values that it sends, or with `labelFlip` trains on wrong labels.
 /// `noise` adds Gaussian noise whose σ is the root mean square of the values, and `scale` multiplies them by 10.
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
@@ -27,20 +42,25 @@ struct Intervention {
     double atS = 0.0;
     InterventionKind kind = InterventionKind::crash;
     std::optional<double> forS;  ///< Duration after which the intervention ends automatically.
-    /// The affected workers. For `probability`, empty means all; for `link`, all their links are affected.
+    /// The affected workers. For `probability`, empty means all; for `link`, all their links are affected. In a
+    /// `dropout`, they still reach each other.
     std::vector<int> workers;
     int from = kNoReplica;  ///< For `link`: the single direction from → to.
     int to = kNoReplica;
     /// For `partition`: the sets of workers that stay connected. Unlisted workers form one more set.
     std::vector<std::vector<int>> groups;
     double factor = 1.0;              ///< For `slow`: the slowdown factor; 1 restores normal speed.
-    std::optional<double> latencyMs;  ///< For `link` and `network`: only the values that are set are changed.
+    std::optional<double> latencyMs;  ///< For `link`, `network` and `site`: only the values that are set are changed.
     std::optional<double> jitterMs;
     std::optional<double> bandwidthMbps;
     std::optional<double> packetLoss;
     std::optional<double> loss;
     double probability = 0.0;  ///< For `probability`: the new exchange probability.
     CorruptMode mode = CorruptMode::nan;
+    std::string site = {};                ///< For `site`: one of the names of allSites().
+    std::optional<double> dropouts = {};  ///< For `network` and `site`, like the next.
+    std::optional<PcKind> pc = {};
+    bool isRandom = false;  ///< True if it follows from the seed, and so belongs to no schedule; see nextRandomFault().
 
     /// Returns true if its link settings let no message through.
     [[nodiscard]] bool cutsLinks() const { return packetLoss >= 1.0 || loss >= 1.0; }

@@ -17,8 +17,10 @@ enum class InterventionField {
     workers,
     direction,  ///< `from` and `to`, which name a single link as an alternative to `workers`.
     groups,
+    site,
     factor,
     linkSettings,  ///< Latency, jitter, bandwidth and both kinds of loss, of which at least one must be set.
+    randomFaults,  ///< `dropouts` and `pc`, each of which also counts as a link setting that is set.
     probability,
     mode,
     duration  ///< `forS`. A kind without it cannot be timed.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
@@ -36,7 +37,9 @@ struct NetworkSpec {
     /// Probability that a packet is lost, in one direction. TCP sends it again, so it delays messages and drops none,
     /// unless it is 1.
     double packetLoss = 0.0;
-    double loss = 0.0;  ///< Probability that a whole message is dropped.
+    double loss = 0.0;      ///< Probability that a whole message is dropped.
+    double dropouts = 0.0;  ///< The share of the time for which the link of each site, and of the server, is down.
+    double dropoutS = 2.0;  ///< The mean length of a dropout.
     Delivery delivery = Delivery::protocolDefault;
     /// Applies to all parameters in transit. Sum-weights are not compressed.
     Compression compression = Compression::none;
@@ -46,6 +49,23 @@ struct NetworkSpec {
 
     /// Returns true if no message can arrive.
     [[nodiscard]] bool losesEverything() const { return packetLoss >= 1.0 || loss >= 1.0; }
+    bool operator==(const NetworkSpec&) const = default;
 };
+
+/// Returns \p link with each value of \p other that is worse.
+inline NetworkSpec worseOf(NetworkSpec link, const NetworkSpec& other)
+{
+    for (double NetworkSpec::*value : {&NetworkSpec::latencyMs, &NetworkSpec::jitterMs, &NetworkSpec::packetLoss,
+                                       &NetworkSpec::loss, &NetworkSpec::dropouts}) {
+        link.*value = std::max(link.*value, other.*value);
+    }
+    if (link.bandwidthMbps == 0.0 || (other.bandwidthMbps > 0.0 && other.bandwidthMbps < link.bandwidthMbps)) {
+        link.bandwidthMbps = other.bandwidthMbps;
+    }
+    return link;
+}
+
+/// PCs give each other up after this long without a sign of life, unless `nodes.silent_s` says otherwise [s].
+inline constexpr double kSilenceS = 2.0;
 
 }  // namespace gossip

@@ -5,6 +5,7 @@
 #include "engine/core/spec/intervention.h"
 #include "engine/core/spec/network_spec.h"
 #include "engine/core/spec/protocol_spec.h"
+#include "engine/core/spec/site_spec.h"
 #include "engine/core/spec/training_spec.h"
 
 #include <array>
@@ -74,9 +75,9 @@ struct NodesSpec {
     Groups hosts;
     int minPeers = 0;  ///< Number of PCs required at the start; with 0, those that are connected begin.
     double heartbeatMs = 500.0;
-    double silentS = 2.0;      ///< Nothing is sent to a PC that has been silent for this long.
-    double deadAfterS = 30.0;  ///< After this long a silent PC is considered dead, although it may still rejoin.
-    int inboxModels = 2;       ///< Number of large models that a PC accepts concurrently.
+    double silentS = kSilenceS;  ///< Nothing is sent to a PC that has been silent for this long.
+    double deadAfterS = 30.0;    ///< After this long a silent PC is considered dead, although it may still rejoin.
+    int inboxModels = 2;         ///< Number of large models that a PC accepts concurrently.
     Evaluator evaluation = Evaluator::observer;  ///< With `local`, no model is sent to an observer.
 
     bool operator==(const NodesSpec&) const = default;
@@ -99,6 +100,8 @@ struct Scenario {
     TopologySpec topology;
     std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
     NetworkSpec network;
+    PcSpec pc;
+    std::map<std::string, SiteSpec> sites;    ///< By the names of allSites().
     std::vector<Intervention> interventions;  ///< The timeline, whose key is `faults`.
     Clock clock = Clock::live;
     NodesSpec nodes;  ///< Used only with the distributed clock.

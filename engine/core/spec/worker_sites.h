@@ -10,6 +10,12 @@
 /// the data of all of them.
 namespace gossip {
 
+/// Returns all that can have a link and a PC of its own: the sites of `workers.groups`, and then each worker that is in
+/// none, under its name or its number.
+Groups allSites(const WorkersSpec& workers);
+/// Returns the workers of the entry of allSites() with this \p name, or none if there is no such entry.
+std::vector<int> workersOfSite(const WorkersSpec& workers, const std::string& name);
+
 /// Returns the names of the sites that list \p worker, in the order of `workers.groups`.
 std::vector<std::string> sitesOfWorker(const WorkersSpec& workers, int worker);
 

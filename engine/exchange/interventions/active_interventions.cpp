@@ -3,11 +3,13 @@
 
 #include "engine/core/list_search.h"
 #include "engine/core/spec/intervention_kinds.h"
+#include "engine/core/spec/worker_sites.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <functional>
+#include <numeric>
 #include <span>
 #include <utility>
 
@@ -22,7 +24,8 @@ struct LinkField {
 };
 
 /// The fields in the order of ActiveInterventions::LinkSettings.
-constexpr std::array<LinkField, 5> kLinkFields = {{{&Intervention::latencyMs, &NetworkSpec::latencyMs},
+constexpr std::array<LinkField, 6> kLinkFields = {{{&Intervention::dropouts, &NetworkSpec::dropouts},
+                                                   {&Intervention::latencyMs, &NetworkSpec::latencyMs},
                                                    {&Intervention::jitterMs, &NetworkSpec::jitterMs},
                                                    {&Intervention::bandwidthMbps, &NetworkSpec::bandwidthMbps},
                                                    {&Intervention::packetLoss, &NetworkSpec::packetLoss},
@@ -39,9 +42,11 @@ bool changesLinkSettings(const Intervention& intervention, const NetworkSpec& sp
 /// Returns true if \p later specifies every link setting that \p before does.
 bool coversLinkSettings(const Intervention& later, const Intervention& before)
 {
-    return std::ranges::all_of(kLinkFields, [&](const LinkField& field) {
-        return (later.*field.inFault).has_value() || !(before.*field.inFault).has_value();
-    });
+    return std::ranges::all_of(kLinkFields,
+                               [&](const LinkField& field) {
+                                   return (later.*field.inFault).has_value() || !(before.*field.inFault).has_value();
+                               }) &&
+           (later.pc || !before.pc);
 }
 
 bool affectsLinks(InterventionKind kind)
@@ -67,11 +72,12 @@ bool fullyOverrides(const Intervention& later, const Intervention& before)
     if (later.kind != before.kind) {
         return false;
     }
-    if (interventionKindInfo(later.kind).target == InterventionTarget::connectivity) {
+    if (later.kind == InterventionKind::partition) {
         return true;
     }
     if (affectsLinks(later.kind)) {
-        const bool hasSameLinks = later.workers == before.workers && later.from == before.from && later.to == before.to;
+        const bool hasSameLinks = later.workers == before.workers && later.from == before.from &&
+                                  later.to == before.to && later.site == before.site;
         return hasSameLinks && coversLinkSettings(later, before);
     }
     if (affectsAllWorkers(later)) {
@@ -81,29 +87,62 @@ bool fullyOverrides(const Intervention& later, const Intervention& before)
     return !before.workers.empty() && std::ranges::all_of(before.workers, isListedLater);
 }
 
+/// Returns the intervention that gives \p site the values of \p own.
+Intervention changeOfSite(const std::string& site, const SiteSpec& own)
+{
+    Intervention change;
+    change.site = site;
+    change.pc = own.pc;
+    change.latencyMs = own.latencyMs;
+    change.bandwidthMbps = own.bandwidthMbps;
+    change.packetLoss = own.packetLoss;
+    change.dropouts = own.dropouts;
+    return change;
+}
+
 }  // namespace
+
+std::optional<double> lastingS(const Intervention& intervention)
+{
+    if (intervention.kind == InterventionKind::dropout) {
+        return silenceAfterDropoutS(intervention.forS.value_or(0.0));
+    }
+    return intervention.forS;
+}
 
 double InterventionInstance::untilS() const
 {
-    if (isActive() && intervention.forS) {
-        return intervention.atS + *intervention.forS;
-    }
-    return endedS;
+    const std::optional<double> forS = lastingS(intervention);
+    return isActive() && forS ? intervention.atS + *forS : endedS;
 }
 
 ActiveInterventions::ActiveInterventions(const Scenario& scenario, bool hasServer)
     : ActiveInterventions(scenario.network, scenario.workers.count, hasServer,
                           initialExchangeProbability(scenario.protocol).value_or(0.0))
-{}
+{
+    const Groups sites = allSites(scenario.workers);
+    m_scenarioSites = std::make_shared<const Sites>(Sites{{sites.begin(), sites.end()}, scenario.sites});
+    m_pc = scenario.pc;
+    std::map<int, int> firstOfGroup;
+    const std::vector<int> groups = scenario.groupOfWorker();
+    for (std::size_t worker = 0; worker < groups.size(); ++worker) {
+        if (groups[worker] >= 0) {
+            m_firstOfSite[worker] = firstOfGroup.try_emplace(groups[worker], int(worker)).first->second;
+        }
+    }
+    refresh();
+}
 
 ActiveInterventions::ActiveInterventions(const NetworkSpec& network, int workers, bool hasServer, double probability)
     : m_network(network),
       m_probability(probability),
       m_workers(workers),
       m_hasServer(hasServer),
+      m_firstOfSite(std::size_t(workers) + 1),
       m_replicas(std::size_t(workers) + 1),
       m_sides(std::size_t(workers) + (hasServer ? 1 : 0), 0)
 {
+    std::iota(m_firstOfSite.begin(), m_firstOfSite.end(), 0);
     refresh();
 }
 
@@ -127,10 +166,17 @@ ActiveInterventions::Change ActiveInterventions::apply(const Intervention& inter
     return change;
 }
 
-/// Forgets the oldest ended interventions beyond kMaxEnded. It is called before a change rather than after it, so that
-/// the interventions that the change reports as ended can still be found.
+/// Forgets the ended random faults, and the oldest other ones beyond kMaxEnded. It is called before a change rather
+/// than after it, so that the interventions that the change reports as ended can still be found.
 void ActiveInterventions::pruneEnded()
 {
+    // The one with the latest ID stays, because restore() continues the numbers from it.
+    const auto isForgotten = [this](const InterventionInstance& each) {
+        return each.intervention.isRandom && !each.isActive() && each.id != m_lastId;
+    };
+    if (std::erase_if(m_all, isForgotten) > 0) {
+        refresh();
+    }
     while (m_all.size() > m_activeIndices.size() + kMaxEnded) {
         m_all.erase(std::ranges::min_element(m_all, std::less<>(), &InterventionInstance::endedS));
         refresh();
@@ -165,7 +211,8 @@ bool ActiveInterventions::isRedundant(const Intervention& intervention) const
     switch (intervention.kind) {
     case InterventionKind::network:
         // Even with unchanged settings, it would override the earlier interventions on individual links.
-        return !hasLinkFaults() && !changesLinkSettings(intervention, m_globalSpec);
+        return m_links.empty() && !changesLinkSettings(intervention, m_globalSpec) &&
+               intervention.pc.value_or(m_globalPc) == m_globalPc;
     case InterventionKind::link:
         return !changesAnyLink(intervention);
     case InterventionKind::probability:
@@ -269,6 +316,9 @@ std::optional<Intervention> ActiveInterventions::restrictedToExistingReplicas(co
     if (!intervention.workers.empty() && fitted.workers.empty()) {
         return std::nullopt;
     }
+    if (intervention.kind == InterventionKind::site && !m_scenarioSites->workers.contains(intervention.site)) {
+        return std::nullopt;
+    }
     const bool namesOneLink =
         intervention.workers.empty() && interventionKindInfo(intervention.kind).takes(InterventionField::direction);
     if (namesOneLink && (isMissing(intervention.from) || isMissing(intervention.to))) {
@@ -345,20 +395,64 @@ void ActiveInterventions::refresh()
     m_globalOverrides = {};
     m_links.clear();
     m_hasCutBetweenPair = false;
+    m_hasDropouts = false;
+    m_globalPc = m_pc.kind;
     m_activeIndices.clear();
+    m_sites.clear();
+    for (const auto& [site, own] : m_scenarioSites->own) {
+        applySiteChange(changeOfSite(site, own));
+    }
     for (std::size_t place = 0; place < m_all.size(); ++place) {
         if (!m_all[place].isActive()) {
             continue;
         }
         m_activeIndices.push_back(place);
-        overlay(m_all[place].intervention);
+        overlay(m_all[place]);
     }
     m_globalSpec = networkWith(m_network, m_globalOverrides);
+    applySiteSettings();
+}
+
+/// Gives each replica the link and the PC of its site.
+void ActiveInterventions::applySiteSettings()
+{
+    for (ReplicaInterventions& replica : m_replicas) {
+        replica.link = m_globalSpec;
+        replica.pc = m_globalPc;
+    }
+    m_replicas.back().pc = PcKind::alwaysOn;
+    m_worstSiteLink = m_globalSpec;
+    std::vector<bool> hasOwn(m_sites.empty() ? 0 : m_replicas.size(), false);
+    for (const auto& [site, own] : m_sites) {
+        const NetworkSpec link = networkWith(m_globalSpec, own.link);
+        const PcKind pc = own.pc.value_or(m_globalPc);
+        m_worstSiteLink = worseOf(m_worstSiteLink, link);
+        for (const int worker : m_scenarioSites->workers.at(site)) {
+            const bool holdsSeveral = hasOwn[std::size_t(worker)];
+            at(worker).link = holdsSeveral ? worseOf(at(worker).link, link) : link;
+            at(worker).pc = holdsSeveral ? std::max(at(worker).pc, pc) : pc;
+            hasOwn[std::size_t(worker)] = true;
+        }
+    }
+    for (ReplicaInterventions& replica : m_replicas) {
+        if (replica.pc == PcKind::slow) {
+            replica.slowFactor = std::max(replica.slowFactor, m_pc.slowFactor);
+        }
+    }
+}
+
+bool ActiveInterventions::hasSameRandomFaults(const ActiveInterventions& other) const
+{
+    const auto faultsOf = [](const ReplicaInterventions& replica) {
+        return std::pair(replica.link.dropouts, replica.pc);
+    };
+    return std::ranges::equal(m_replicas, other.m_replicas, {}, faultsOf, faultsOf);
 }
 
 /// Applies one intervention on top of the cached replica and link state.
-void ActiveInterventions::overlay(const Intervention& intervention)
+void ActiveInterventions::overlay(const InterventionInstance& instance)
 {
+    const Intervention& intervention = instance.intervention;
     switch (intervention.kind) {
     case InterventionKind::crash:
         for (const int worker : intervention.workers) {
@@ -367,7 +461,8 @@ void ActiveInterventions::overlay(const Intervention& intervention)
         break;
     case InterventionKind::slow:
         for (const int worker : intervention.workers) {
-            at(worker).slowFactor = intervention.factor;
+            // A busy spell does not speed up a worker that a fault has slowed further.
+            at(worker).slowFactor = std::max(intervention.factor, intervention.isRandom ? at(worker).slowFactor : 0.0);
         }
         break;
     case InterventionKind::corrupt:
@@ -383,6 +478,17 @@ void ActiveInterventions::overlay(const Intervention& intervention)
         break;
     case InterventionKind::network:
         overrideSettings(m_globalOverrides, intervention);
+        m_globalPc = intervention.pc.value_or(m_globalPc);
+        break;
+    case InterventionKind::site:
+        applySiteChange(intervention);
+        break;
+    case InterventionKind::dropout:
+        m_hasDropouts = true;
+        for (const int worker : intervention.workers) {
+            at(worker).dropout = instance.id;
+            at(worker).silence = at(worker).silence.joinedWith({intervention.atS, instance.untilS()});
+        }
         break;
     case InterventionKind::link:
         applyLinkFault(intervention);
@@ -403,6 +509,18 @@ void ActiveInterventions::applyProbability(const Intervention& intervention)
     }
     for (const int worker : intervention.workers) {
         at(worker).probability = intervention.probability;
+    }
+}
+
+void ActiveInterventions::applySiteChange(const Intervention& change)
+{
+    if (!m_scenarioSites->workers.contains(change.site)) {  // Only a damaged checkpoint names an unknown site.
+        return;
+    }
+    SiteSettings& own = m_sites[change.site];
+    overrideSettings(own.link, change);
+    if (change.pc) {
+        own.pc = change.pc;
     }
 }
 
@@ -460,19 +578,32 @@ double ActiveInterventions::highestProbability() const
     return highest;
 }
 
-/// Overwrites the settings that \p intervention specifies. It must be the latest entry in m_activeIndices.
+/// Overwrites the settings that \p intervention specifies. It must be the latest entry in m_activeIndices,
+/// unless it stands for the scenario's own values of a site.
 void ActiveInterventions::overrideSettings(LinkSettings& settings, const Intervention& intervention) const
 {
     for (std::size_t i = 0; i < settings.size(); ++i) {
         if (const std::optional<double>& given = intervention.*kLinkFields[i].inFault) {
-            settings[i] = {.precedence = m_activeIndices.size(), .value = *given};
+            settings[i] = {.precedence = std::max<std::size_t>(1, m_activeIndices.size()), .value = *given};
         }
     }
 }
 
 NetworkSpec ActiveInterventions::link(int from, int to) const
 {
-    return m_links.empty() ? m_globalSpec : networkWith(m_network, overridesOf(from, to));
+    // The link from a replica to itself stands for its uplink.
+    const bool leavesSite = !m_sites.empty() && (from == to || firstOfSite(from) != firstOfSite(to));
+    const NetworkSpec spec = leavesSite ? worseOf(at(from).link, at(to).link) : m_globalSpec;
+    if (m_links.empty()) {
+        return spec;
+    }
+    LinkSettings faults = overridesOf(from, to);
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        if (faults[i].precedence == m_globalOverrides[i].precedence) {
+            faults[i] = {};  // The sites have already had their say about this value.
+        }
+    }
+    return networkWith(spec, faults);
 }
 
 double ActiveInterventions::cutSinceS(int a, int b) const
@@ -523,6 +654,11 @@ NetworkSpec ActiveInterventions::networkWith(NetworkSpec spec, const LinkSetting
 bool ActiveInterventions::isPartitioned() const
 {
     return std::adjacent_find(m_sides.begin(), m_sides.end(), std::not_equal_to<>()) != m_sides.end();
+}
+
+NetworkSpec worstSiteLinkOf(const Scenario& scenario)
+{
+    return scenario.sites.empty() ? scenario.network : ActiveInterventions(scenario, false).worstSiteLink();
 }
 
 }  // namespace gossip

@@ -2,12 +2,16 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
+#include "engine/core/spec/site_conditions.h"
+#include "engine/exchange/interventions/dropout.h"
 #include "engine/exchange/interventions/events.h"
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <map>
+#include <memory>
 #include <optional>
 #include <unordered_map>
 #include <vector>
@@ -15,6 +19,9 @@
 /// The single source of truth for which interventions are active in a run. The worker group acts on it, run updates
 /// carry it, and replaying the events of a run folder reproduces it.
 namespace gossip {
+
+/// Returns how long \p intervention lasts by itself, if it has a duration. A dropout lasts until messages cross again.
+std::optional<double> lastingS(const Intervention& intervention);
 
 /// One occurrence of an intervention, from its start to its end.
 struct InterventionInstance {
@@ -37,6 +44,10 @@ struct InterventionInstance {
 /// crashes and corruption of its workers, `heal` ends all partitions, and `slow` with factor 1 ends slowdowns. An
 /// intervention without a duration ends earlier such interventions that it completely overrides, so that moving a
 /// slider does not pile them up, and it is not recorded if it changes nothing.
+///
+/// Beneath the faults on links lie the sites. A site has the link and the PC of all sites, except for the values that
+/// `sites` or a `site` intervention gives it. Between two sites, the worse of each value holds. The workers of one site
+/// among themselves, and the server, have the link of all sites.
 ///
 /// Workers are numbered as in Intervention (kServerReplica is the server); queries by replica also accept the server's
 /// replica number, which follows the workers'. This is a plain value type without synchronization. Queries by replica
@@ -73,7 +84,8 @@ public:
     /// Returns \p intervention without the replicas that do not exist, or nullopt if none of its targets exists.
     [[nodiscard]] std::optional<Intervention> restrictedToExistingReplicas(const Intervention& intervention) const;
 
-    /// Returns all instances in ascending precedence. Of the ended ones, only the most recent kMaxEnded are kept.
+    /// Returns all instances in ascending precedence. Of the ended ones, only the most recent kMaxEnded are kept,
+    /// and hardly any of the random ones, because they are many and the events have them all.
     [[nodiscard]] const std::vector<InterventionInstance>& all() const { return m_all; }
     [[nodiscard]] std::vector<InterventionInstance> active() const;
     /// Returns the instance with \p id, or null if it is not among all().
@@ -90,6 +102,26 @@ public:
     [[nodiscard]] double highestProbability() const;  ///< The maximum over all workers.
     /// Returns the settings common to all links, ignoring interventions on individual links.
     [[nodiscard]] const NetworkSpec& network() const { return m_globalSpec; }
+    /// Returns what is set for all sites.
+    [[nodiscard]] SiteConditions conditions() const { return gossip::conditionsOf(m_globalSpec, m_globalPc); }
+    /// Returns what the site of \p replica has. A worker that holds several sites has the worst of them.
+    [[nodiscard]] SiteConditions conditionsOf(int replica) const
+    {
+        return gossip::conditionsOf(at(replica).link, at(replica).pc);
+    }
+    /// Returns true if every site has the dropouts and the PC that it has in \p other.
+    [[nodiscard]] bool hasSameRandomFaults(const ActiveInterventions& other) const;
+    /// Returns network() with the worst of each value that any site has.
+    [[nodiscard]] const NetworkSpec& worstSiteLink() const { return m_worstSiteLink; }
+    /// Returns the replica number of the first worker at the site of \p replica. The server is a site by itself.
+    [[nodiscard]] int firstOfSite(int replica) const { return m_firstOfSite[std::size_t(replicaOf(replica))]; }
+    [[nodiscard]] bool hasDropouts() const { return m_hasDropouts; }
+    [[nodiscard]] bool isInDropout(int replica) const { return at(replica).dropout != 0; }
+    /// Returns the time for which the active dropouts silence the link between \p a and \p b.
+    [[nodiscard]] Silence silenceBetween(int a, int b) const
+    {
+        return at(a).dropout == at(b).dropout ? Silence() : at(a).silence.joinedWith(at(b).silence);
+    }
     /// Returns the current settings of the link from \p from to \p to.
     [[nodiscard]] NetworkSpec link(int from, int to) const;
     /// Returns each replica's side of the network partition, with the server last. All are 0 if there is no partition.
@@ -109,9 +141,12 @@ public:
     [[nodiscard]] double cutSinceS(int a, int b) const;
     /// Returns true if a single link may be cut, so that two replicas can reach a third one but not each other.
     [[nodiscard]] bool hasCutBetweenPair() const { return m_hasCutBetweenPair; }
-    /// Returns true if interventions affect individual links, so that links, and the two directions of a link, may
-    /// differ.
-    [[nodiscard]] bool hasLinkFaults() const { return !m_links.empty(); }
+    /// Returns true if links, and the two directions of a link, may differ.
+    [[nodiscard]] bool hasLinkFaults() const { return !m_links.empty() || !m_sites.empty(); }
+
+    [[nodiscard]] int replicaCount() const { return int(m_sides.size()); }
+    /// Returns the number by which an Intervention refers to \p replica.
+    [[nodiscard]] int scenarioId(int replica) const { return replica == m_workers ? kServerReplica : replica; }
 
     static constexpr std::size_t kMaxEnded = 2000;
 
@@ -125,13 +160,16 @@ private:
         double probability = 0.0;
         std::optional<CorruptMode> corruption;
         bool isDown = false;
+        NetworkSpec link;  ///< That of its site, like the next.
+        PcKind pc = PcKind::alwaysOn;
+        std::uint64_t dropout = 0;  ///< The ID of the latest active dropout, or 0.
+        Silence silence;
     };
     [[nodiscard]] const ReplicaInterventions& at(int replica) const
     {
         return m_replicas[std::size_t(replicaOf(replica))];
     }
     [[nodiscard]] ReplicaInterventions& at(int replica) { return m_replicas[std::size_t(replicaOf(replica))]; }
-    [[nodiscard]] int scenarioId(int replica) const { return replica == m_workers ? kServerReplica : replica; }
     /// One link setting, as an intervention overrides it.
     struct LinkSetting {
         /// The 1-based position among the active interventions of the one that set it, or 0 if the scenario's value
@@ -139,7 +177,13 @@ private:
         std::size_t precedence = 0;
         double value = 0.0;
     };
-    using LinkSettings = std::array<LinkSetting, 5>;  ///< Latency, jitter, bandwidth, packet loss, message loss.
+    using LinkSettings =
+        std::array<LinkSetting, 6>;  ///< Dropouts, latency, jitter, bandwidth, packet loss, message loss.
+    /// What one site has of its own.
+    struct SiteSettings {
+        LinkSettings link{};
+        std::optional<PcKind> pc;
+    };
     static constexpr int kAnyReplica = -1;
     /// Returns the map key of one link or, if \p to is kAnyReplica, of all links to and from a replica.
     static std::uint64_t keyOf(int from, int to)
@@ -148,7 +192,6 @@ private:
     }
     /// The inverse of scenarioId(): maps kServerReplica to the server's replica number.
     [[nodiscard]] int replicaOf(int id) const { return id == kServerReplica ? m_workers : id; }
-    [[nodiscard]] int replicaCount() const { return int(m_sides.size()); }
     [[nodiscard]] bool exists(int id) const;
     void overrideSettings(LinkSettings& settings, const Intervention& intervention) const;
     [[nodiscard]] LinkSettings overridesOf(int from, int to) const;
@@ -163,7 +206,9 @@ private:
     void endIf(const Predicate& shouldEnd, double nowS, Change& change);
     void pruneEnded();
     void refresh();
-    void overlay(const Intervention& intervention);
+    void overlay(const InterventionInstance& instance);
+    void applySiteSettings();
+    void applySiteChange(const Intervention& change);
     void applyProbability(const Intervention& intervention);
     void applyLinkFault(const Intervention& intervention);
     void applyPartition(const Intervention& partition);
@@ -172,6 +217,14 @@ private:
     double m_probability = 0.0;  ///< The scenario's exchange probability.
     int m_workers = 0;
     bool m_hasServer = false;
+    PcSpec m_pc;
+    /// The parts of the scenario that may be large, which all copies share.
+    struct Sites {
+        std::map<std::string, std::vector<int>> workers;  ///< The entries of allSites().
+        std::map<std::string, SiteSpec> own;
+    };
+    std::shared_ptr<const Sites> m_scenarioSites = std::make_shared<const Sites>();
+    std::vector<int> m_firstOfSite;  ///< The server is last.
     std::vector<InterventionInstance> m_all;
     std::uint64_t m_lastId = 0;
 
@@ -180,10 +233,18 @@ private:
     std::vector<ReplicaInterventions> m_replicas;  ///< The server is last.
     LinkSettings m_globalOverrides{};
     NetworkSpec m_globalSpec;  ///< m_network with m_globalOverrides applied.
+    PcKind m_globalPc = PcKind::alwaysOn;
+    std::map<std::string, SiteSettings> m_sites;
+    NetworkSpec m_worstSiteLink;
+    bool m_hasDropouts = false;
     /// Overrides for individual links and replicas, keyed by keyOf().
     std::unordered_map<std::uint64_t, LinkSettings> m_links;
     std::vector<int> m_sides;
     bool m_hasCutBetweenPair = false;
 };
+
+/// Returns the network of \p scenario with the worst of each value that any site has at the start. Estimates that know
+/// only one link use this one, because the slowest site sets the pace.
+NetworkSpec worstSiteLinkOf(const Scenario& scenario);
 
 }  // namespace gossip

@@ -27,6 +27,11 @@ void serializeIntervention(Archive& archive, Intervention& intervention, int rep
     archive.bounded(intervention.factor, 0.0, kMaxTimeS);
     archive.bounded(intervention.probability, 0.0, 1.0);
     archive.enumeration(intervention.mode, CorruptMode::labelFlip);
+    if (!archive.predates(5)) {
+        archive(intervention.site, intervention.isRandom);
+        archive.optional(intervention.dropouts, [&](double& share) { archive.bounded(share, 0.0, kMaxFaultShare); });
+        archive.optional(intervention.pc, [&](PcKind& pc) { archive.enumeration(pc, PcKind::switchedOff); });
+    }
 }
 
 void serializeInterventionInstances(Archive& archive, std::vector<InterventionInstance>& instances, int replicas,

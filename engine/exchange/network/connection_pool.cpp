@@ -69,6 +69,19 @@ void ConnectionPool::cancelAfter(double nowS)
     }
 }
 
+void ConnectionPool::postpone(const std::function<Postponement(int from, int to)>& postponementOf)
+{
+    for (List& list : m_lists) {
+        for (ModeledConnection& connection : list) {
+            if (const Postponement later = postponementOf(connection.from, connection.to); later.delayS != 0.0) {
+                later(connection.expiryS, connection.lastByteS, connection.reachS);
+                connection.tcp.postpone(later);
+                connection.window.postponeAll(later);
+            }
+        }
+    }
+}
+
 void ConnectionPool::serialize(Archive& archive, int replicas)
 {
     constexpr std::size_t kMinBytesEach = 100;

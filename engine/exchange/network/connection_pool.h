@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <forward_list>
+#include <functional>
 #include <vector>
 
 namespace gossip {
@@ -35,6 +36,9 @@ public:
     ModeledConnection& open(int from, int to, double nowS);
     /// Withdraws all that the connections were to send after \p nowS.
     void cancelAfter(double nowS);
+
+    /// Moves the plans of each connection by what \p postponementOf returns for its two ends.
+    void postpone(const std::function<Postponement(int from, int to)>& postponementOf);
 
     /// Calls \p use with every connection, including those that have expired.
     void visit(const auto& use) const

@@ -108,12 +108,14 @@ Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
     const double jitterS = drawJitterS(link, sender.random);
 
     // A dropped message is transmitted like any other, but nothing can be transmitted over a cut link.
-    const bool isCut = link.losesEverything() || m_activeInterventions->isPartitionedBetween(from, to);
+    const bool isRefused = nowS >= m_activeInterventions->silenceBetween(from, to).givenUpS();
+    const bool isCut = isRefused || link.losesEverything() || m_activeInterventions->isPartitionedBetween(from, to);
     Departure departure{.lastByteS = nowS + 1e-3 * link.latencyMs};
     if (!isCut) {
         departure = plan(from, to, link, bytes, double(bytes), jitterS, nowS);
     }
     departure.lost = isDropped || isCut;
+    departure.isRefused = isRefused;
 
     ++m_totals.sent;
     ++row(from, to).sent;
@@ -128,7 +130,8 @@ Departure Network::plan(int from, int to, const NetworkSpec& link, std::size_t w
         crossing = trafficOf(link, wholeBytes, bytes);
         addLocked(rowOf(from, to, crossing));
     }
-    if (isInstant(link) && to != m_server) {
+    const Silence silence = m_activeInterventions->silenceBetween(from, to);
+    if (isInstant(link) && to != m_server && !silence.exists()) {
         return {.bytes = bytes, .firstByteS = nowS, .lastByteS = nowS, .reachS = nowS};
     }
     ReplicaLinks& sender = m_replicas[std::size_t(from)];
@@ -139,7 +142,8 @@ Departure Network::plan(int from, int to, const NetworkSpec& link, std::size_t w
     if (bytes > double(kWindowBytes)) {
         admittedS += 2.0 * latencyS;  // The sender first asks whether the receiver has room.
     }
-    const TcpConnection::Arrival overTcp = connection.tcp.send(admittedS, bytes, link, sender.packetRandom);
+    const TcpConnection::Arrival overTcp =
+        connection.tcp.send(std::max(admittedS, silence.untilS), bytes, link, sender.packetRandom);
     // The turn on the uplink is taken now, even if TCP sends later, so that a slow connection holds up no other.
     const double turnS = sender.uplink.serve(nowS, accessS(from, link, bytes));
     const double leftS = sender.uplink.freeS;
@@ -162,7 +166,8 @@ Departure Network::plan(int from, int to, const NetworkSpec& link, std::size_t w
     connection.expiryS = std::max({connection.expiryS, acknowledgedS, connection.tcp.expiryS(link)});
 
     const double bufferS = accessS(from, link, kUplinkBufferBytes / double(m_replicas.size()));
-    const double queuedUntilS = std::max(admittedS, turnS - bufferS);
+    // What waits for a PC that has been given up no longer holds the sender's other messages back.
+    const double queuedUntilS = std::max(std::min(admittedS, silence.givenUpS()), turnS - bufferS);
     std::erase_if(sender.queuedUntilS, [nowS](double untilS) { return untilS <= nowS; });
     if (queuedUntilS > nowS) {
         sender.queuedUntilS.push_back(queuedUntilS);
@@ -226,6 +231,12 @@ void Network::cancelAfter(double nowS)
     m_connections.cancelAfter(nowS);
     m_handling.cancelAfter(nowS);
     m_serverDueS.clear();
+}
+
+void Network::postpone(const std::function<Postponement(int from, int to)>& postponementOf)
+{
+    const Lock lock(m_mutex);
+    m_connections.postpone(postponementOf);
 }
 
 Departure Network::replan(int from, int to, std::size_t bytes, double bytesLeft, double nowS)

@@ -22,6 +22,7 @@ namespace gossip {
 /// The timing and outcome of one transmission. Times are in seconds on the run's clock.
 struct Departure {
     bool lost = false;
+    bool isRefused = false;   ///< It is lost because the sender has given the receiver up, and so the sender knows.
     double bytes = 0.0;       ///< What is left to transmit.
     double firstByteS = 0.0;  ///< The time at which the first byte can be at the receiver.
     double lastByteS = 0.0;   ///< The time at which the last byte is there, unless the receiver's downlink is busy.
@@ -38,9 +39,9 @@ struct Departure {
 ///
 /// A message travels over the TcpConnection from its sender to its receiver, as soon as the SendWindow admits it. The
 /// connections of a replica share its uplink and its downlink, so a message also takes its turn on both, and arrives
-/// when all three are done with it. The caller passes in times in seconds of the run's clock, so both clocks share this
-/// class. Random draws are keyed by sender and message count, so a fault of strength 0 is exactly equivalent to no
-/// fault. Threading: thread-safe.
+/// when all three are done with it. During a dropout, the connection holds its messages back. The caller passes in
+/// times in seconds of the run's clock, so both clocks share this class. Random draws are keyed by sender and message
+/// count, so a fault of strength 0 is exactly equivalent to no fault. Threading: thread-safe.
 class Network {
 public:
     /// \param hasServer  Adds a replica numbered \p workers that handles one message at a time (`server_ms`).
@@ -58,6 +59,8 @@ public:
     /// Withdraws all plans for the time after \p nowS, because links have changed. The caller then passes what is left
     /// of each unfinished message to replan(), the oldest first.
     void cancelAfter(double nowS);
+    /// Moves the plans of the connections that a dropout has frozen. The caller moves their messages alike.
+    void postpone(const std::function<Postponement(int from, int to)>& postponementOf);
     /// Plans the transmission of the last \p bytesLeft of a message of \p bytes under the current conditions.
     Departure replan(int from, int to, std::size_t bytes, double bytesLeft, double nowS);
 

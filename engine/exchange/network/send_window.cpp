@@ -53,6 +53,15 @@ Crossing* SendWindow::postpone(double plannedArrivalS, double acknowledgedS)
     return &late->crossing;
 }
 
+void SendWindow::postponeAll(const Postponement& later)
+{
+    for (Entry& entry : m_entries) {
+        entry.crossing = entry.crossing.restAt(later.nowS);
+        later(entry.plannedArrivalS, entry.acknowledgedS, entry.crossing.endS);
+    }
+    later(m_admittedS);
+}
+
 void SendWindow::clear()
 {
     m_entries.clear();

@@ -3,6 +3,7 @@
 
 #include "engine/core/archive.h"
 #include "engine/exchange/network/link_traffic.h"
+#include "engine/exchange/network/postponement.h"
 
 #include <cstddef>
 #include <vector>
@@ -42,6 +43,8 @@ public:
     /// Postpones the acknowledgments of the message that was to arrive at \p plannedArrivalS, and of all later ones.
     /// \return That message's crossing, or null if it is not in the window.
     Crossing* postpone(double plannedArrivalS, double acknowledgedS);
+    /// Moves all that has not happened yet.
+    void postponeAll(const Postponement& later);
     /// Empties the window, and keeps its memory.
     void clear();
 

@@ -221,6 +221,12 @@ void TcpConnection::cancelAfter(double nowS)
     }
 }
 
+void TcpConnection::postpone(const Postponement& later)
+{
+    later(m_roundEndS, m_sentS, m_deliveredS);
+    m_window = std::min(m_window, kInitialWindow);
+}
+
 double TcpConnection::expiryS(const NetworkSpec& link) const
 {
     // A real connection remembers a loss for good. Forgetting it keeps memory from growing with the number of pairs.

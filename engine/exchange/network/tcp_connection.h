@@ -4,6 +4,7 @@
 #include "engine/core/archive.h"
 #include "engine/core/philox.h"
 #include "engine/core/spec/network_spec.h"
+#include "engine/exchange/network/postponement.h"
 
 namespace gossip {
 
@@ -43,6 +44,8 @@ public:
     void keepBusyUntil(double timeS);
     /// Withdraws all that was to be sent after \p nowS. The congestion window keeps its size.
     void cancelAfter(double nowS);
+    /// Freezes the connection. As after any expiry of its timer, it goes on with slow start.
+    void postpone(const Postponement& later);
     /// Returns the time from which the connection, if it stays idle, may be replaced by a new one.
     [[nodiscard]] double expiryS(const NetworkSpec& link) const;
 

@@ -35,6 +35,8 @@ void adaptScenarioToOneWorker(Scenario& scenario)
 {
     scenario.workers.count = 1;
     scenario.workers.speed.clear();
+    scenario.pc = {};  // Like a server, the central PC is always on.
+    scenario.sites.clear();
     const int multiple = OptionKeys::read<Centralized::Options>(scenario.protocol).batchMultiple;
     scenario.training.batch *= multiple;
     // The single worker is no faster than any other, so a larger batch takes longer.

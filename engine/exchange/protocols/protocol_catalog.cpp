@@ -3,6 +3,7 @@
 
 #include "engine/core/mutex.h"
 #include "engine/core/text/ascii.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
 #include "engine/exchange/network/transfer_time.h"
@@ -191,7 +192,7 @@ RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount
 {
     RunConstants run{.workers = scenario.workers.count,
                      .parameterCount = parameterCount,
-                     .network = scenario.network,
+                     .network = worstSiteLinkOf(scenario),
                      .isDistributed = scenario.clock == Clock::distributed,
                      .stepS = 1e-3 * scenario.workers.stepMs,
                      .hasIidData = scenario.dataset.partition.kind == PartitionKind::iid};

@@ -51,7 +51,10 @@ std::optional<int> randomNeighbor(Worker& worker)
 {
     const Neighbors neighbors = worker.neighbors();
     if (!worker.run().isDistributed) {
-        return drawPeer(neighbors, worker.random());
+        const std::optional<int> drawn = drawPeer(neighbors, worker.random());
+        if (!drawn || !worker.hasFallenSilent(*drawn)) {
+            return drawn;
+        }
     }
     std::vector<int> reachable;
     for (const int neighbor : neighbors) {

@@ -103,8 +103,10 @@ public:
     /// Returns the workers to which the topology lets this one send at its current step, reachable or not.
     [[nodiscard]] Neighbors neighbors() const { return topology().out(id(), *m_parts.steps); }
     /// Returns true if \p replica is alive and not separated from this worker. A crash and a partition are noticed at
-    /// once, and a cut link when it has outlasted timeoutS().
+    /// once, a dropout after kSilenceS, and a cut link when it has outlasted timeoutS().
     [[nodiscard]] virtual bool canReach(int replica) const = 0;
+    /// Returns true if a dropout has lasted so long that this worker has given \p replica up.
+    [[nodiscard]] virtual bool hasFallenSilent(int replica) const = 0;
     /// Returns this worker and others that it can reach, all of which can also reach each other and get the same set.
     [[nodiscard]] virtual WorkerSet mutuallyReachableWorkers() const = 0;
     /// Returns how many times as often as the others this worker must push to send as much as it receives. It is 1,
@@ -184,7 +186,8 @@ private:
 };
 
 /// Returns a uniformly random neighbor, or nullopt if the worker has none. On several PCs, only the reachable ones
-/// count, because firewalls may permanently block most of a worker's links.
+/// count, because firewalls may permanently block most of a worker's links. On every clock, one that has fallen silent
+/// is passed over.
 std::optional<int> randomNeighbor(Worker& worker);
 /// Returns randomNeighbor() with the given probability, and otherwise nullopt.
 std::optional<int> randomNeighbor(Worker& worker, double probability);

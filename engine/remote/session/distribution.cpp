@@ -4,6 +4,7 @@
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
@@ -99,6 +100,16 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
     drop("network.packet_loss", scenario.network.packetLoss);
     drop("network.loss", scenario.network.loss);
     drop("network.server_ms", scenario.network.serverMs);
+    // A scenario that is written for several PCs means its links and dropouts to come on top of the real ones.
+    if (scenario.clock != Clock::distributed) {
+        drop("network.dropouts", scenario.network.dropouts);
+        for (auto& [site, own] : scenario.sites) {
+            const SiteSpec onlyPc{{}, {}, {}, {}, own.pc};
+            if (std::exchange(own, onlyPc) != onlyPc) {
+                keys.push_back("sites." + site);
+            }
+        }
+    }
     if (scenario.clock == Clock::simulated) {
         drop("workers.step_jitter", scenario.workers.stepJitter);
         // A duration of a step becomes the pace. At full speed, a small model would send faster than a slow link
@@ -190,7 +201,7 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
 Scenario withForecastCollective(Scenario scenario, const DatasetPtr& dataset)
 {
     const std::optional<double> bytes = modelBytes(scenario, dataset);
-    if (!bytes || scenario.network.latencyMs == 0.0) {
+    if (!bytes || worstSiteLinkOf(scenario).latencyMs == 0.0) {
         return scenario;
     }
     if (const auto collective = simulatedCollective(scenario, std::size_t(*bytes) / sizeof(float))) {

@@ -72,9 +72,6 @@ void OutageRecovery::requestModelsIfDue()
 /// \param ourSide  Bit mask of this node and the others that it is already connected to.
 bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ourSide, const StatusReport& report) const
 {
-    // This ratio of steps is a chosen margin. A lower one discards the work of a side that is nearly as far, and a
-    // higher one mixes in staler models.
-    constexpr double kClearlyMore = 1.4;
     const Scenario& scenario = m_roster.log.run.scenario;
     const bool trainsTogether =
         m_run.engine.setup().net && !m_roster.isObserver() && !m_run.group().isLocalOnlyTraining();
@@ -106,7 +103,7 @@ bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ou
         }
     }
     // The margin of one step per worker keeps a handful of steps from deciding.
-    return theirSteps > kClearlyMore * ourSteps + scenario.workers.count;
+    return theirSteps > kClearlyMoreSteps * ourSteps + scenario.workers.count;
 }
 
 }  // namespace gossip::remote

@@ -63,7 +63,7 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     }
     const std::shared_ptr<const ActiveInterventions> active = m_group.activeInterventions();
     for (const std::uint64_t id : begun) {
-        if (const std::optional<double>& forS = active->find(id)->intervention.forS) {
+        if (const std::optional<double> forS = lastingS(active->find(id)->intervention)) {
             m_queue.push({.time = now + toTicks(*forS),
                           .order = kFirstExpiryOrder + id,
                           .kind = std::uint32_t(EventType::expiry),
@@ -72,6 +72,63 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     }
 }
 
+void EventCalendar::followChange(Network& network, const ActiveInterventions& before, double nowS)
+{
+    postponeTransfers(network, before, nowS);
+    replanTransfers(network, before, nowS);
+    if (!m_group.activeInterventions()->hasSameRandomFaults(before)) {
+        planRandomFault(nowS);
+    }
+}
+
+/// Freezes the transfers on the links that have dropped out, and thaws them if a dropout is ended early.
+void EventCalendar::postponeTransfers(Network& network, const ActiveInterventions& before, double nowS)
+{
+    const std::shared_ptr<const ActiveInterventions> after = m_group.activeInterventions();
+    const auto postponementOf = [&](int from, int to) {
+        constexpr double kRoundingS = 1e-6;
+        const double delayS = std::max(nowS, after->silenceBetween(from, to).untilS) -
+                              std::max(nowS, before.silenceBetween(from, to).untilS);
+        return Postponement{nowS, std::abs(delayS) > kRoundingS ? delayS : 0.0};
+    };
+    const auto isMoved = [&](const SimEvent& entry) {
+        if (!carriesMessage(entry)) {
+            return false;
+        }
+        const RoutedMessage& message = m_flights[entry.subject].message;
+        return postponementOf(message.from, message.to).delayS != 0.0 && bytesLeft(entry, before, nowS) > 0.0;
+    };
+    if (!before.hasDropouts() && !after->hasDropouts()) {
+        return;
+    }
+    for (const SimEvent& entry : takeTransfers(isMoved)) {
+        auto& [message, departure] = m_flights[entry.subject];
+        const Postponement later = postponementOf(message.from, message.to);
+        double dueS = toSeconds(entry.time);
+        later(dueS, departure.firstByteS, departure.lastByteS, departure.reachS);
+        add(toTicks(dueS), eventTypeOf(entry), entry.subject);
+    }
+    network.postpone(postponementOf);
+}
+
+/// Removes the events of messages for which \p isWanted is true, and returns them in the order in which they were sent.
+std::vector<SimEvent> EventCalendar::takeTransfers(const std::function<bool(const SimEvent&)>& isWanted)
+{
+    std::vector<SimEvent> taken;
+    m_queue.visit([&](const SimEvent& entry) {
+        if (isWanted(entry)) {
+            taken.push_back(entry);
+        }
+    });
+    if (!taken.empty()) {
+        m_queue.remove(isWanted);
+    }
+    std::ranges::sort(taken, {}, [this](const SimEvent& entry) { return m_flights[entry.subject].message.id; });
+    return taken;
+}
+
+/// If faults have changed the speed of a link that is in use, plans the rest of all unfinished transfers again. A
+/// backlog would otherwise keep the speed of a fault that is long over.
 void EventCalendar::replanTransfers(Network& network, const ActiveInterventions& before, double nowS)
 {
     const std::shared_ptr<const ActiveInterventions> after = m_group.activeInterventions();
@@ -87,14 +144,7 @@ void EventCalendar::replanTransfers(Network& network, const ActiveInterventions&
         return;
     }
     // Transfers share uplinks and downlinks, so a change to one of them can move all others.
-    std::vector<SimEvent> unfinished;
-    m_queue.visit([&](const SimEvent& entry) {
-        if (isUnfinished(entry)) {
-            unfinished.push_back(entry);
-        }
-    });
-    m_queue.remove(isUnfinished);
-    std::ranges::sort(unfinished, {}, [this](const SimEvent& entry) { return m_flights[entry.subject].message.id; });
+    const std::vector<SimEvent> unfinished = takeTransfers(isUnfinished);
     network.cancelAfter(nowS);
     for (const SimEvent& entry : unfinished) {
         Flight& flight = m_flights[entry.subject];
@@ -129,6 +179,33 @@ void EventCalendar::addTimeline(const std::vector<Intervention>& interventions)
     for (const Intervention& intervention : interventions) {
         addTimelineEntry(toTicks(intervention.atS), intervention);
     }
+    planRandomFault(0.0);
+}
+
+/// Puts the first random fault after \p afterS on the timeline, in place of the one that is there.
+void EventCalendar::planRandomFault(double afterS)
+{
+    const auto planned = std::ranges::find_if(m_timeline, [](const auto& timed) { return timed.second.isRandom; });
+    if (planned != m_timeline.end()) {
+        bool isFound = false;  // The timeline's events of one instant are all alike.
+        m_queue.remove([&](const SimEvent& entry) {
+            return eventTypeOf(entry) == EventType::timeline && entry.time == planned->first &&
+                   !std::exchange(isFound, true);
+        });
+        m_timeline.erase(planned);
+    }
+    if (const std::optional<Intervention> next = m_group.nextRandomFault(afterS)) {
+        addTimelineEntry(toTicks(next->atS), *next);
+    }
+}
+
+Intervention EventCalendar::takeTimelineIntervention()
+{
+    Intervention due = std::move(m_timeline.extract(m_timeline.begin()).mapped());
+    if (due.isRandom) {
+        planRandomFault(due.atS);
+    }
+    return due;
 }
 
 void EventCalendar::addTimelineEntry(Ticks time, const Intervention& intervention)
@@ -182,14 +259,12 @@ RoutedMessage EventCalendar::release(const SimEvent& entry)
 bool EventCalendar::hasPendingInterventionEvents() const
 {
     const std::shared_ptr<const ActiveInterventions> interventions = m_group.activeInterventions();
-    return m_queue.anyOf([&](const SimEvent& entry) {
-        if (eventTypeOf(entry) == EventType::expiry) {
-            // The expiry of a fault that was ended early has no effect.
-            const InterventionInstance* expiring = interventions->find(entry.detail);
-            return expiring != nullptr && expiring->isActive();
-        }
-        return eventTypeOf(entry) == EventType::timeline;
-    });
+    const auto willExpire = [](const InterventionInstance& each) {
+        const Intervention& fault = each.intervention;
+        return each.isActive() && fault.forS && (!fault.isRandom || fault.kind == InterventionKind::crash);
+    };
+    return std::ranges::any_of(m_timeline, [](const auto& timed) { return !timed.second.isRandom; }) ||
+           std::ranges::any_of(interventions->all(), willExpire);
 }
 
 bool EventCalendar::mayDeliverMessage() const

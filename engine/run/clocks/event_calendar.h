@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <map>
 #include <memory>
@@ -66,15 +67,15 @@ public:
     void add(Ticks time, EventType kind, Flight&& flight) { add(time, kind, storeFlight(std::move(flight))); }
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
-    /// Schedules the start of each of the scenario's faults. Those that have not started yet are the timeline.
+    /// Schedules the start of each of the scenario's faults. Those that have not started yet are the timeline,
+    /// which also holds the next random fault.
     void addTimeline(const std::vector<Intervention>& interventions);
     /// Schedules the expiry of those faults in \p begun that have a duration.
     void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
 
-    /// If faults have changed the speed of a link that is in use, plans the rest of all unfinished transfers again. A
-    /// backlog would otherwise keep the speed of a fault that is long over.
-    /// \param before  The faults under which the transfers were planned.
-    void replanTransfers(Network& network, const ActiveInterventions& before, double nowS);
+    /// Adapts the transfers and the next random fault to a change of the faults.
+    /// \param before  The faults under which they were planned.
+    void followChange(Network& network, const ActiveInterventions& before, double nowS);
 
     [[nodiscard]] Ticks nextTime() const { return m_queue.empty() ? kNever : m_queue.top().time; }
     /// Returns true if no event remains other than the time limit.
@@ -93,9 +94,10 @@ public:
     /// Removes all EventType::stepDue events and returns their workers.
     std::vector<int> takeStepsDue();
     /// Removes and returns the fault that belongs to a popped timeline event.
-    [[nodiscard]] Intervention takeTimelineIntervention() { return m_timeline.extract(m_timeline.begin()).mapped(); }
+    [[nodiscard]] Intervention takeTimelineIntervention();
 
-    /// Returns true if a timeline entry or the expiry of an active fault is still scheduled. Takes linear time.
+    /// Returns true if a timeline entry or the expiry of an active fault is still scheduled. Of the random faults,
+    /// which never run out, only the end of a switch-off counts. Takes linear time.
     [[nodiscard]] bool hasPendingInterventionEvents() const;
     /// Returns true if a message, a timer that may send one, or a rejoin retry is scheduled. Retransmissions that
     /// cannot succeed do not count. Takes linear time.
@@ -127,6 +129,10 @@ private:
         const EventType type = eventTypeOf(entry);
         return type == EventType::downlink || type == EventType::arrival || type == EventType::resend;
     }
+    std::vector<SimEvent> takeTransfers(const std::function<bool(const SimEvent&)>& isWanted);
+    void planRandomFault(double afterS);
+    void postponeTransfers(Network& network, const ActiveInterventions& before, double nowS);
+    void replanTransfers(Network& network, const ActiveInterventions& before, double nowS);
     [[nodiscard]] double bytesLeft(const SimEvent& entry, const ActiveInterventions& interventions, double nowS) const;
     [[nodiscard]] bool mayLeadToDelivery(const SimEvent& entry) const;
     [[nodiscard]] int subjectCount(EventType type, int replicas) const;
@@ -166,7 +172,7 @@ void apply(const PostedInterventionCommand& command, WorkerGroup& group, double 
     const ActiveInterventions::Change change = group.lifecycle().apply(command.action, nowS, outbox);
     withCalendar([&](EventCalendar& calendar) {
         calendar.scheduleExpiries(change.begun, toTicks(nowS));
-        calendar.replanTransfers(group.network(), *before, nowS);
+        calendar.followChange(group.network(), *before, nowS);
     });
 }
 
@@ -212,7 +218,7 @@ void dispatch(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& ou
             withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); });
         const std::shared_ptr<const ActiveInterventions> before = group.activeInterventions();
         group.lifecycle().expire(interventionIds, nowS, outbox);
-        withCalendar([&](EventCalendar& calendar) { calendar.replanTransfers(group.network(), *before, nowS); });
+        withCalendar([&](EventCalendar& calendar) { calendar.followChange(group.network(), *before, nowS); });
         break;
     }
     case EventType::rejoinTimeout:

@@ -103,6 +103,9 @@ bool canExchange(const Record& record)
 double highestPacketLoss(const Scenario& scenario)
 {
     double highest = scenario.network.packetLoss;
+    for (const auto& [site, own] : scenario.sites) {
+        highest = std::max(highest, own.packetLoss < 1.0 ? own.packetLoss.value_or(0.0) : 0.0);
+    }
     for (const Intervention& intervention : scenario.interventions) {
         if (intervention.packetLoss < 1.0) {  // A link that loses everything is simply down.
             highest = std::max(highest, intervention.packetLoss.value_or(0.0));
@@ -297,7 +300,9 @@ double shareOfPaceKept(const Scenario& scenario, const Record& earlier, const Re
 
 bool isSetting(const Intervention& intervention)
 {
-    return (intervention.kind == InterventionKind::network || intervention.kind == InterventionKind::probability) &&
+    const InterventionKind kind = intervention.kind;
+    return (kind == InterventionKind::network || kind == InterventionKind::site ||
+            kind == InterventionKind::probability) &&
            !intervention.forS;
 }
 

@@ -35,6 +35,9 @@ void InterventionHistory::add(const Event& event)
         return;
     }
     const ActiveInterventions::Change change = m_active.replay(event);
+    if (event.intervention->isRandom) {  // The seed repeats it.
+        return;
+    }
     if (event.phase == Event::Phase::ends) {
         addEnd(event.id, event.timeS);
         return;

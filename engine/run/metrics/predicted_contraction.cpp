@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/metrics/predicted_contraction.h"
 
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <cmath>
@@ -30,7 +31,8 @@ namespace gossip::metrics {
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
 {
     const bool isLossless = scenario.network.packetLoss == 0.0 && scenario.network.loss == 0.0;
-    const bool undisturbed = scenario.interventions.empty() && isLossless && scenario.topologyChanges.empty();
+    const bool undisturbed = scenario.interventions.empty() && scenario.sites.empty() && !hasRandomFaults(scenario) &&
+                             isLossless && scenario.topologyChanges.empty();
     if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2 || topology.period() > 1) {
         return std::nullopt;
     }

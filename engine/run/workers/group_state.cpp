@@ -99,10 +99,9 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       exchangeRate(exchangesPerStep(scenario.protocol)),
       stepsByReplica(std::size_t(workers()) + (protocolHasServer(scenario) ? 1 : 0)),
       timeout(scenario, constants),
-      m_maxSpeed(maxWorkerSpeed(scenario.workers)),
-      m_activeInterventions(std::make_shared<const ActiveInterventions>(scenario, protocolHasServer(scenario)))
+      m_maxSpeed(maxWorkerSpeed(scenario.workers))
 {
-    timeout.adaptTo(*m_activeInterventions);
+    setActiveInterventions(std::make_shared<const ActiveInterventions>(scenario, protocolHasServer(scenario)));
     createReplicas();
 }
 
@@ -200,6 +199,7 @@ void GroupState::setActiveInterventions(std::shared_ptr<const ActiveIntervention
 {
     timeout.adaptTo(*now);
     network.setActiveInterventions(now);
+    hasDropouts = now->hasDropouts();
     const Lock lock(m_activeInterventionsMutex);
     m_activeInterventions = std::move(now);
 }

@@ -102,6 +102,7 @@ struct GroupState {
     std::vector<std::atomic<std::uint64_t>> stepsByReplica;
 
     Timeout timeout;
+    std::atomic<bool> hasDropouts{false};    ///< As in activeInterventions(), but it takes no lock.
     std::atomic<double> pushFactor{1.0};     ///< See Worker::pushFactor().
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.

@@ -53,6 +53,10 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
     message.sentS = nowS;
     const std::size_t bytes = message.payloadBytes + kHeaderBytes;
     const Departure departure = m_shared.network.depart(message.from, message.to, bytes, nowS);
+    if (departure.isRefused) {
+        onUndeliverable(std::move(message), nowS);
+        return std::nullopt;
+    }
     trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight, departure.lastByteS);
     if (departure.lost) {
         onLost(std::move(message), nowS);
@@ -180,7 +184,9 @@ void MessageRouter::onReceiverLost(RoutedMessage&& message, double nowS)
 void MessageRouter::countLost(const RoutedMessage& message)
 {
     m_shared.network.countLost(message.from, message.to);
-    if (!m_shared.network.connected(message.from, message.to)) {
+    const std::shared_ptr<const ActiveInterventions> faults = m_shared.activeInterventions();
+    if (faults->isPartitionedBetween(message.from, message.to) ||
+        faults->silenceBetween(message.from, message.to).exists()) {
         ++m_shared.lostToPartitions;
     } else if (!m_shared.at(message.to).isAlive()) {
         ++m_shared.lostToCrashes;

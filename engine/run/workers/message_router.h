@@ -28,7 +28,7 @@ public:
     void onLost(RoutedMessage&& message, double nowS);
     /// Called by the Transport when another process has accepted the message.
     void onDelivered(const RoutedMessage& message, double nowS);
-    /// Called by the Transport when it is certain that no process has accepted or will accept the message. Unless it is
+    /// Called when it is certain that no process has accepted or will accept the message. Unless it is
     /// retransmitted, the sender gets its weight back.
     void onUndeliverable(RoutedMessage&& message, double nowS);
     /// Called by the Transport when the receiving process is gone and may have accepted the message. Its weight is lost

@@ -19,7 +19,7 @@ namespace {
 /// a brief cut, so only one that has outlasted the timeout counts.
 bool areInTouch(const ActiveInterventions& interventions, int a, int b, double nowS, double timeoutS)
 {
-    return !interventions.isPartitionedBetween(a, b) &&
+    return !interventions.isPartitionedBetween(a, b) && nowS < interventions.silenceBetween(a, b).givenUpS() &&
            (timeoutS <= 0.0 || nowS < interventions.cutSinceS(a, b) + timeoutS);
 }
 
@@ -105,6 +105,13 @@ bool ReplicaContext::canReach(int replica) const
     requireReplica(replica);
     return m_shared.at(replica).isAlive() &&
            areInTouch(*m_shared.activeInterventions(), id(), replica, nowS(), timeoutS());
+}
+
+bool ReplicaContext::hasFallenSilent(int replica) const
+{
+    requireReplica(replica);
+    return m_shared.hasDropouts.load(std::memory_order_relaxed) &&
+           nowS() >= m_shared.activeInterventions()->silenceBetween(id(), replica).givenUpS();
 }
 
 WorkerSet ReplicaContext::mutuallyReachableWorkers() const

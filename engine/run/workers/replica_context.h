@@ -28,6 +28,7 @@ public:
     [[nodiscard]] WorkerOptimizer* optimizer() override { return dynamic_cast<WorkerOptimizer*>(m_replica.work.get()); }
     [[nodiscard]] RunningAverage* runningAverage() override;
     [[nodiscard]] bool canReach(int replica) const override;
+    [[nodiscard]] bool hasFallenSilent(int replica) const override;
     [[nodiscard]] WorkerSet mutuallyReachableWorkers() const override;
     [[nodiscard]] double pushFactor() const override { return m_shared.pushFactor; }
     [[nodiscard]] bool linkIsFree(std::size_t receivers) const override;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/workers/replica_lifecycle.h"
 
+#include "engine/core/list_search.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/workers/islands.h"
@@ -75,6 +76,9 @@ ActiveInterventions::Change ReplicaLifecycle::expire(const std::vector<std::uint
         ActiveInterventions::Change change = all.end(ids, nowS);
         for (const std::uint64_t id : change.ended) {
             m_shared.listener.onEvent(makeInterventionEndEvent(*all.find(id)));
+            if (all.find(id)->intervention.kind == InterventionKind::dropout) {
+                discardModelsAfter(*all.find(id), all);
+            }
         }
         return change;
     };
@@ -109,9 +113,45 @@ void ReplicaLifecycle::discardModels(std::uint64_t outdatedRanks, double nowS)
         if (!m_shared.placement.isLocal(replica->id) || !replica->isAlive()) {
             continue;
         }
-        replica->keptWeight = takeDown(*replica, ReplicaState::crashed, nowS);
+        discardModel(*replica, nowS);
         replica->firstCurrentIncarnation = replica->incarnation.load();
-        m_progress.forget(replica->id);
+    }
+}
+
+void ReplicaLifecycle::discardModel(Replica& replica, double nowS)
+{
+    replica.keptWeight = takeDown(replica, ReplicaState::crashed, nowS);
+    m_progress.forget(replica.id);
+}
+
+/// Does what real PCs do when a minority returns that had been given up; see remote::OutageRecovery. The numbers of
+/// workers on both sides stand for their steps.
+void ReplicaLifecycle::discardModelsAfter(const InterventionInstance& dropout, const ActiveInterventions& others)
+{
+    const std::vector<int>& returning = dropout.intervention.workers;
+    const bool wasGivenUp = dropout.endedS > dropout.intervention.atS + kSilenceS;
+    // Workers that wait for each other indefinitely cannot get ahead.
+    const bool canGetAhead = m_shared.scenario.workload == Workload::training && m_shared.timeout.seconds() > 0.0 &&
+                             m_shared.exchanges && (!m_hasProbability || others.highestProbability() > 0.0);
+    if (!wasGivenUp || !canGetAhead) {
+        return;
+    }
+    int ours = 0;
+    int theirs = 0;
+    for (const auto& worker : m_shared.workerReplicas()) {
+        if (worker->isAlive() && !others.isInDropout(worker->id)) {
+            ++(contains(returning, worker->id) ? ours : theirs);
+        }
+    }
+    if (theirs <= kClearlyMoreSteps * ours) {
+        return;
+    }
+    for (const int id : returning) {
+        Replica& replica = m_shared.at(id == kServerReplica ? m_shared.workers() : id);
+        const Lock lock(replica.mutex);
+        if (m_shared.placement.isLocal(replica.id) && replica.isAlive() && !others.isInDropout(id)) {
+            discardModel(replica, dropout.endedS);
+        }
     }
 }
 

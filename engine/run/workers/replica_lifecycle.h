@@ -12,6 +12,10 @@
 
 namespace gossip {
 
+/// After an outage, a side discards its models if the other has taken this many times as many steps. It is a chosen
+/// margin. A lower one discards the work of a side that is nearly as far, and a higher one mixes in staler models.
+inline constexpr double kClearlyMoreSteps = 1.4;
+
 /// Applies changes to the active faults and makes replicas crash, diverge and rejoin accordingly.
 ///
 /// A restarted replica copies the most trained model that it can reach, and continues from its own if none is better.
@@ -71,6 +75,8 @@ private:
     /// Stops a replica, moves its sum-weight to the ledger, and invalidates its step in progress.
     /// \return The sum-weight that the replica held, with its inbox.
     double takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    void discardModel(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    void discardModelsAfter(const InterventionInstance& dropout, const ActiveInterventions& others);
     void dropStaleModel(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
     /// Returns the highest count of ModelProgress among \p replica and the sources that it can reach.
     [[nodiscard]] std::uint64_t mostStepsInReach(const Replica& replica, Sources sources) const

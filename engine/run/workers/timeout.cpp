@@ -36,10 +36,20 @@ NetworkSpec slowestLinkOf(const ActiveInterventions& interventions)
             slowest.bandwidthMbps = limitMbps;
         }
     }
+    slowest = worseOf(slowest, interventions.worstSiteLink());
     if (slowest.packetLoss >= 1.0) {
         slowest.packetLoss = 0.0;  // No answer will come, so there is no reason to wait longer for it.
     }
     return slowest;
+}
+
+/// A question and its answer take two transfers, and a retransmission two more. Each may be the unluckiest of all
+/// workers, and may queue behind all other models.
+double answerOverS(const NetworkSpec& link, double bytes, int workers)
+{
+    const double delayS = transferS(link, bytes, {.total = workers}) + 2e-3 * link.jitterMs;
+    const double perWorkerS = 2.0 * serializationS(link.bandwidthMbps, bytes) + 1e-3 * link.serverMs;
+    return 4.0 * delayS + workers * perWorkerS;
 }
 
 }  // namespace
@@ -51,18 +61,16 @@ void Timeout::adaptTo(const ActiveInterventions& interventions)
 {
     const WorkersSpec& workers = m_scenario.workers;
     const NetworkSpec slowest = slowestLinkOf(interventions);
-    // A question and its answer take two transfers, and a retransmission two more. Each may be the unluckiest of all
-    // workers, and may queue behind all other models.
-    const auto bytes = double(m_constants.modelBytes + kHeaderBytes);
-    const double delayS = transferS(slowest, bytes, {.total = workers.count}) + 2e-3 * slowest.jitterMs;
-    const double perWorkerS = 2.0 * serializationS(slowest.bandwidthMbps, bytes) + 1e-3 * slowest.serverMs;
     std::vector<double> stepsS;
     for (int worker = 0; worker < workers.count; ++worker) {
         const double speed = workers.speed.empty() ? 1.0 : workers.speed[std::size_t(worker)];
         stepsS.push_back(m_constants.stepS / speed * interventions.slowFactor(worker));
     }
     const Lock lock(m_mutex);
-    m_answerS = 4.0 * delayS + workers.count * perWorkerS;
+    if (slowest != m_slowestLink) {  // The estimate takes a small simulation, and most faults leave the links alone.
+        m_slowestLink = slowest;
+        m_answerS = answerOverS(slowest, double(m_constants.modelBytes + kHeaderBytes), workers.count);
+    }
     m_plannedLagS = lagS(stepsS);
     update();
 }

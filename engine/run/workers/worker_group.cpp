@@ -3,6 +3,7 @@
 
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/interventions/intervention_state.h"
+#include "engine/exchange/interventions/random_faults.h"
 #include "engine/exchange/network/event_format.h"
 
 #include <cassert>
@@ -129,6 +130,11 @@ void WorkerGroup::completeStep(Replica& worker, float loss, ReplicaContext& cont
     if (!worker.suspended) {
         m_shared.listener.onActivity({worker.id, context.nowS(), Activity::Kind::working});
     }
+}
+
+std::optional<Intervention> WorkerGroup::nextRandomFault(double afterS) const
+{
+    return gossip::nextRandomFault(m_shared.scenario, *activeInterventions(), m_shared.exchanges, afterS);
 }
 
 void WorkerGroup::deliver(RoutedMessage&& message, double nowS, Outbox& outbox)
@@ -310,6 +316,9 @@ void WorkerGroup::serialize(Archive& archive)
     for (const auto& replica : m_shared.replicas) {
         const Lock lock(replica->mutex);
         archive(replica->firstCurrentIncarnation, replica->sendAttempts.all, replica->sendAttempts.blocked);
+        if (!archive.predates(5)) {
+            archive.optional(replica->keptWeight, [&](double& weight) { archive.bounded(weight, 0.0, kMaxTimeS); });
+        }
     }
 }
 

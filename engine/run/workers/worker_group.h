@@ -42,6 +42,9 @@ public:
     /// Returns the worker's step time relative to the fastest worker's, including slowdown faults.
     [[nodiscard]] double slowFactor(int worker) const { return m_shared.slowFactor(worker); }
 
+    /// See gossip::nextRandomFault().
+    [[nodiscard]] std::optional<Intervention> nextRandomFault(double afterS) const;
+
     // --- Communication between replicas ---
 
     [[nodiscard]] ReplicaLifecycle& lifecycle() { return m_lifecycle; }

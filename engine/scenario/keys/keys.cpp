@@ -193,13 +193,14 @@ const Keys& keys()
         Keys all;
         const Rows rows(all);
         // Keys are read in this order, and some readers use earlier values: the workers need the workload and the seed,
-        // the network needs the protocol, and the faults need the workers.
+        // the network needs the protocol, and the sites and the faults need the workers.
         addGeneralKeys(rows);
         addDatasetKeys(rows.onlyIf(trainsModel()));
         addModelKeys(rows.onlyIf(trainsModel()));
         addTrainingKeys(rows.onlyIf(trainsModel()));
         addWorkersKeys(rows);
         addExchangeKeys(rows);
+        addSiteKeys(rows);
         addRunKeys(rows);
         return all;
     }();

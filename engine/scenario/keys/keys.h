@@ -101,6 +101,14 @@ const Key* findKey(std::string_view path, const std::string& owner);
 /// Also finds the parameters of the scenario's protocol and topology.
 const Key* findKey(std::string_view path, const Scenario& scenario);
 
+/// What a path such as "sites.Factory C.latency_ms" stands for.
+struct SiteKey {
+    std::string site;
+    const Key* general = nullptr;  ///< The key that sets the same value for all sites.
+};
+/// Returns nullopt unless \p path is that of one value of one site, which need not exist.
+std::optional<SiteKey> findSiteKey(const std::string& path);
+
 /// Returns the keys that `protocol_overrides` can set for \p protocol.
 std::vector<const Key*> overridableKeys(const std::string& protocol);
 /// Returns the path of \p key among the overrides of \p protocol, such as "protocol_overrides.easgd.tau".

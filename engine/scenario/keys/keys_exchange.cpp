@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A part of the key table: the keys of the protocol, the topology and the network.
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/topology/topology_catalog.h"
@@ -90,7 +91,8 @@ bool usesTimeout(const Scenario& s)
     const bool retransmits = isReliable(s.network.delivery, s.protocol);
     // With any protocol, a worker that rejoins waits for the state of a peer. On several PCs, that needs no scheduled
     // crash, because a process can restart or join late.
-    const bool hasCrash = std::ranges::count(s.interventions, InterventionKind::crash, &Intervention::kind) > 0;
+    const bool hasCrash =
+        std::ranges::count(s.interventions, InterventionKind::crash, &Intervention::kind) > 0 || hasRandomFaults(s);
     return mayWait || retransmits || hasCrash || s.clock == Clock::distributed;
 }
 
@@ -328,6 +330,7 @@ void addNetworkKeys(const Rows& rows)
                GOSSIP_TEXT("Fraction of whole messages that are dropped. TCP drops none; this shows how a protocol "
                            "copes without it."))
         .percent();
+    addDropoutKeys(rows);
     rows.custom("network.delivery", readDelivery, writeDelivery)
         .takes(deliveryNames())
         .texts(

@@ -4,6 +4,7 @@
 #include "engine/scenario/keys/compound_values.h"
 #include "engine/scenario/keys/rows.h"
 #include "engine/scenario/scenario_validation.h"
+#include "engine/scenario/site_names.h"
 #include "engine/scenario/worker_count.h"
 
 #include <algorithm>
@@ -248,14 +249,18 @@ void addWorkersKeys(const Rows& rows)
         .onlyIf(clockIs("simulated"));
     rows.names("workers.names", GOSSIP_MEMBER(workers.names), namesFormat(kMaxWorkers, kMaxNameLength))
         .texts(GOSSIP_TEXT("Worker names"),
-               GOSSIP_TEXT("One name per worker, separated by commas. Empty: workers are numbered."));
+               GOSSIP_TEXT("One name per worker, separated by commas. Empty: workers are numbered."))
+        .followedBy([](Scenario& s, const Scenario& before) { adaptToSiteNames(s, before.workers); });
     rows.custom("workers.groups", readSites,
                 [](const Scenario& s) { return groupsFormat(indicesFormat(kMaxWorkers)).write(s.workers.groups); })
         .texts(GOSSIP_TEXT("Workers per site"),
                GOSSIP_TEXT("The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7. A worker that is "
                            "listed at several sites holds the data of all of them."))
         .enteredAs(Entry::groups)
-        .followedBy(adaptClassesToSites);
+        .followedBy([](Scenario& s, const Scenario& before) {
+            adaptClassesToSites(s, before);
+            adaptToSiteNames(s, before.workers);
+        });
 }
 
 void addRunKeys(const Rows& rows)

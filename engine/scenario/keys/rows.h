@@ -125,6 +125,8 @@ void addModelKeys(const Rows& rows);
 void addTrainingKeys(const Rows& rows);
 void addWorkersKeys(const Rows& rows);
 void addExchangeKeys(const Rows& rows);  ///< protocol, topology, network
-void addRunKeys(const Rows& rows);       ///< From faults to nodes.
+void addDropoutKeys(const Rows& rows);
+void addSiteKeys(const Rows& rows);  ///< pc, sites
+void addRunKeys(const Rows& rows);   ///< From faults to nodes.
 
 }  // namespace gossip::scenario

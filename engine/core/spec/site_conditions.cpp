@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/site_conditions.h"
+
+#include "engine/core/text/format.h"
+
+#include <algorithm>
+#include <array>
+#include <ranges>
+
+namespace gossip {
+
+namespace {
+
+bool hasSameLinkSpeed(const SiteConditions& a, const SiteConditions& b)
+{
+    return a.latencyMs == b.latencyMs && a.bandwidthMbps == b.bandwidthMbps && a.packetLoss == b.packetLoss;
+}
+
+/// Names the kind of the link, or else those of its values that differ from \p usual.
+std::vector<LocalizedText> linkWords(const SiteConditions& link, const SiteConditions& usual)
+{
+    if (hasSameLinkSpeed(link, usual)) {
+        return {};
+    }
+    if (const LinkKind* kind = linkKindOf(link)) {
+        return {{kind->label, {}}};
+    }
+    std::vector<LocalizedText> words;
+    if (link.latencyMs != usual.latencyMs) {
+        words.push_back({"%1 ms", {formatSignificant(link.latencyMs, 3)}});
+    }
+    if (link.packetLoss != usual.packetLoss) {
+        words.push_back({GOSSIP_TEXT("packet loss %1"), {formatCompactPercent(link.packetLoss)}});
+    }
+    if (link.bandwidthMbps != usual.bandwidthMbps) {
+        words.push_back(
+            link.bandwidthMbps == 0.0
+                ? LocalizedText{GOSSIP_TEXT("bandwidth unlimited"), {}}
+                : LocalizedText{"%1 %2", {formatSignificant(link.bandwidthMbps, 4), translatable("Mbit/s")}});
+    }
+    return words;
+}
+
+/// Returns true if \p holds is true for one of the sites or the faults of \p scenario.
+bool anySiteOrFault(const Scenario& scenario, const auto& holds)
+{
+    return std::ranges::any_of(scenario.sites | std::views::values, holds) ||
+           std::ranges::any_of(scenario.interventions, holds);
+}
+
+}  // namespace
+
+SiteConditions conditionsOf(const NetworkSpec& link, PcKind pc)
+{
+    return {link.latencyMs, link.bandwidthMbps, link.packetLoss, link.dropouts, pc};
+}
+
+SiteConditions conditionsOf(const Scenario& scenario, const std::string& site)
+{
+    const SiteSpec own = scenario.sites.contains(site) ? scenario.sites.at(site) : SiteSpec();
+    const NetworkSpec& all = scenario.network;
+    return {own.latencyMs.value_or(all.latencyMs), own.bandwidthMbps.value_or(all.bandwidthMbps),
+            own.packetLoss.value_or(all.packetLoss), own.dropouts.value_or(all.dropouts),
+            own.pc.value_or(scenario.pc.kind)};
+}
+
+const std::vector<LinkKind>& linkKinds()
+{
+    static const std::vector<LinkKind> kinds{
+        {GOSSIP_TEXT("Perfect"), {}},
+        {GOSSIP_TEXT("Office LAN"), {.latencyMs = 0.5, .bandwidthMbps = 1000.0}},
+        {GOSSIP_TEXT("Wi-Fi"), {.latencyMs = 5.0, .bandwidthMbps = 50.0, .packetLoss = 0.005, .dropouts = 0.02}},
+        {GOSSIP_TEXT("Mobile"), {.latencyMs = 60.0, .bandwidthMbps = 5.0, .packetLoss = 0.01, .dropouts = 0.1}},
+        {GOSSIP_TEXT("Overseas"), {.latencyMs = 100.0, .bandwidthMbps = 20.0, .packetLoss = 0.005}}};
+    return kinds;
+}
+
+const LinkKind* linkKindOf(const SiteConditions& conditions)
+{
+    const auto kind = std::ranges::find_if(
+        linkKinds(), [&](const LinkKind& each) { return hasSameLinkSpeed(each.typical, conditions); });
+    return kind == linkKinds().end() ? nullptr : &*kind;
+}
+
+const char* pcLabel(PcKind pc)
+{
+    constexpr std::array kLabels{GOSSIP_TEXT("Always on"), GOSSIP_TEXT("Slow"), GOSSIP_TEXT("Busy now and then"),
+                                 GOSSIP_TEXT("Switched off now and then")};
+    return kLabels.at(std::size_t(pc));
+}
+
+LocalizedText conditionsLabel(const SiteConditions& conditions, const SiteConditions& usual)
+{
+    constexpr std::array kPcWords{GOSSIP_TEXT("PC always on"), GOSSIP_TEXT("slow PC"), GOSSIP_TEXT("busy PC"),
+                                  GOSSIP_TEXT("PC off at times")};
+    std::vector<LocalizedText> words = linkWords(conditions, usual);
+    if (conditions.dropouts != usual.dropouts) {
+        words.push_back({GOSSIP_TEXT("dropouts %1"), {formatCompactPercent(conditions.dropouts)}});
+    }
+    if (conditions.pc != usual.pc) {
+        words.push_back({kPcWords.at(std::size_t(conditions.pc)), {}});
+    }
+    LocalizedText label;
+    for (const LocalizedText& word : words) {
+        label = label.text.empty() ? word : LocalizedText{GOSSIP_TEXT("%1, %2"), {label, word}};
+    }
+    return label;
+}
+
+bool hasRandomDropouts(const Scenario& scenario)
+{
+    return scenario.network.dropouts > 0.0 ||
+           anySiteOrFault(scenario, [](const auto& each) { return each.dropouts > 0.0; });
+}
+
+bool hasPcOfKind(const Scenario& scenario, PcKind kind)
+{
+    return scenario.pc.kind == kind || anySiteOrFault(scenario, [kind](const auto& each) { return each.pc == kind; });
+}
+
+bool hasRandomFaults(const Scenario& scenario)
+{
+    return hasRandomDropouts(scenario) || hasPcOfKind(scenario, PcKind::busy) ||
+           hasPcOfKind(scenario, PcKind::switchedOff);
+}
+
+}  // namespace gossip
