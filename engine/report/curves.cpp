@@ -7,10 +7,8 @@
 #include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <limits>
-#include <set>
 #include <utility>
 
 namespace gossip::report {
@@ -69,43 +67,14 @@ Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
     return {.title = {curves.isSimulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"), {}}};
 }
 
-/// The first line of a protocol has that protocol's style. Further lines get a style that is still free. Protocols of
-/// one family share a color only if there are more lines than colors.
+/// Each line has the hue and the dashes of its protocol, and a shade of its own.
 void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines)
 {
-    constexpr std::array kColors{ColorRole::gossip,   ColorRole::allReduce, ColorRole::server,
-                                 ColorRole::localSgd, ColorRole::localOnly, ColorRole::centralized};
-    std::set<std::string> protocols;
-    std::set<ColorRole> taken;
-    std::vector<Line*> repeated;  // An earlier line has the same protocol.
-    std::vector<Line*> related;   // An earlier line has another protocol of the same family.
+    std::vector<Color> taken;
     for (std::size_t i = 0; i < groups.size(); ++i) {
-        lines[i].colorRole = colorRoleOf(groups[i].protocol);
-        lines[i].dashes = dashPatternOf(groups[i].protocol);
-        const bool isNewColor = taken.insert(lines[i].colorRole).second;
-        const bool isNewProtocol = protocols.insert(groups[i].protocol).second;
-        if (!isNewProtocol) {
-            repeated.push_back(&lines[i]);
-        } else if (!isNewColor && groups.size() <= kColors.size()) {
-            related.push_back(&lines[i]);
-        }
-    }
-    const auto giveFreeColor = [&](Line& line) {
-        line.colorRole = *std::ranges::find_if(kColors, [&taken](ColorRole color) { return !taken.contains(color); });
-        taken.insert(line.colorRole);
-    };
-    for (Line* line : related) {
-        giveFreeColor(*line);
-    }
-    std::vector<double> dashes;
-    for (Line* line : repeated) {
-        if (taken.size() == kColors.size()) {  // The colors are used again, now with dashes.
-            taken.clear();
-            // This is dash, dot, dot: the lengths of strokes and gaps alternate, in line widths.
-            dashes = {4, 2, 1, 2, 1, 2};
-        }
-        giveFreeColor(*line);
-        line->dashes = dashes;
+        const Color color = taken.emplace_back(freeShadeOf(colorRoleOf(groups[i].protocol), taken));
+        lines[i].colorRole = color;
+        lines[i].dashes = color.shade < kShades ? dashPatternOf(groups[i].protocol) : dashesOf(color);
     }
 }
 

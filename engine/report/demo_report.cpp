@@ -233,8 +233,7 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
     figure.x.maximum = 1.05 * racers.back().timeToTargetS();
     for (const MeasuredRaces::Racer& racer : racers) {
         // Update gossip belongs to the same family as GoSGD, and would otherwise have the same color.
-        const ColorRole color =
-            racer.protocol == races.updateGossip.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
+        const Color color(colorRoleOf(racer.protocol), racer.protocol == races.updateGossip.protocol ? 1 : 0);
         const double arrivalS = racer.timeToTargetS();
         const Line arrivalMark{.name = {},
                                .colorRole = color,

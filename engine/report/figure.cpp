@@ -31,6 +31,23 @@ ColorRole colorRoleOf(const std::string& protocol)
     return ColorRole::ink;
 }
 
+Color freeShadeOf(ColorRole hue, const std::vector<Color>& taken)
+{
+    Color rarest(hue);
+    for (int shade = 1; shade < kLineStyles; ++shade) {
+        if (std::ranges::count(taken, Color(hue, shade)) < std::ranges::count(taken, rarest)) {
+            rarest.shade = shade;
+        }
+    }
+    return rarest;
+}
+
+std::vector<double> dashesOf(Color color)
+{
+    const std::vector<std::vector<double>> patterns = {{}, {7, 2}, {4, 2, 1, 2, 1, 2}};
+    return patterns[std::size_t(color.shade / kShades) % patterns.size()];
+}
+
 double sharePosition(double from, double to, double value)
 {
     constexpr double kWideRatio = 20.0;

@@ -4,6 +4,7 @@
 #include "engine/core/result.h"
 #include "engine/learning/scores/statistics.h"
 
+#include <compare>
 #include <optional>
 #include <string>
 #include <variant>
@@ -15,8 +16,7 @@ namespace gossip::report {
 
 /// The semantic color of a chart element. `ink`, `muted` and `primary` are the theme's colors for text, secondary text
 /// and accents, and `gossip` to `centralized` are the families of protocols. The others are states of workers and
-/// links, where `resting` means rejoining or not started, and `cut` a network partition. The numbered ones mean
-/// nothing, and only tell apart the runs or workers of one chart.
+/// links, where `resting` means rejoining or not started, and `cut` a network partition.
 enum class ColorRole {
     ink,
     muted,
@@ -31,15 +31,20 @@ enum class ColorRole {
     running,
     slow,
     failed,
-    cut,
-    series1,
-    series2,
-    series3,
-    series4,
-    series5,
-    series6,
-    series7,
-    series8
+    cut
+};
+
+inline constexpr int kShades = 4;               ///< How many the hue of each family of protocols has.
+inline constexpr int kLineStyles = 3 * kShades;  ///< How many lines of one hue differ in their shades or dashes.
+
+/// A color in one of its shades. A family of protocols keeps its hue everywhere, and its lines differ in shade.
+struct Color {
+    constexpr Color(ColorRole ofRole = ColorRole::ink, int inShade = 0) : role(ofRole), shade(inShade) {}
+
+    ColorRole role;
+    int shade;  ///< From kShades on, the shades repeat, and dashesOf() tells them apart.
+
+    auto operator<=>(const Color&) const = default;
 };
 
 /// An axis of a chart. Unless it has limits, it covers zero and all values.
@@ -65,7 +70,7 @@ struct Point {
 /// One series of a line chart.
 struct Line {
     LocalizedText name;  ///< The label of the line; may be empty if the title says what it is.
-    ColorRole colorRole = ColorRole::ink;
+    Color colorRole = ColorRole::ink;
     std::vector<Point> points;
     std::vector<double> dashes = {};   ///< Dash pattern as returned by dashPatternOf().
     std::optional<double> width = {};  ///< In points. By default, it depends on the color.
@@ -75,7 +80,7 @@ struct Line {
 /// A dot on a chart, such as one setting of a protocol.
 struct Marker {
     Point point;  ///< Its interval is drawn as a vertical bar.
-    ColorRole colorRole = ColorRole::ink;
+    Color colorRole = ColorRole::ink;
     LocalizedText label = {};  ///< Drawn beside the dot if there is room.
     bool isRinged = false;     ///< True if a ring sets it off from the others.
     int item = -1;             ///< Identifies the dot when the user points at it; -1 if it does not react.
@@ -134,7 +139,11 @@ struct HeatMap {
 
 using Figure = std::variant<LineFigure, HeatMap>;
 
-ColorRole colorRoleOf(const std::string& protocol);  ///< Each family of protocols has one color.
+ColorRole colorRoleOf(const std::string& protocol);  ///< Each family of protocols has one hue.
+/// Returns the shade of \p hue that is rarest among the colors that are \p taken, and of several the first.
+Color freeShadeOf(ColorRole hue, const std::vector<Color>& taken);
+/// Returns the dashes of a line whose shade an earlier line has too, and none for the first kShades lines.
+std::vector<double> dashesOf(Color color);
 
 /// Returns the position of \p value between \p from (0) and \p to (1), or 1 if these are equal. A range that spans a
 /// large factor is divided logarithmically.

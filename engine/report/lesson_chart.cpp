@@ -3,27 +3,20 @@
 
 #include "engine/lessons/lesson_metric_names.h"
 
-#include <algorithm>
 #include <map>
 
 namespace gossip::report {
 
-ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index)
+Color lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index)
 {
-    std::vector colors = {ColorRole::gossip, ColorRole::allReduce,   ColorRole::localSgd,
-                          ColorRole::server, ColorRole::centralized, ColorRole::localOnly};
-    // Step i gets colors[i], so each step moves its protocol's color there, unless an earlier step has taken it.
-    for (std::size_t i = 0; i <= index && i < colors.size(); ++i) {
-        const auto next = colors.begin() + std::ptrdiff_t(i);
-        const auto own = std::find(next, colors.end(), colorRoleOf(steps[i].scenario().protocol.id));
-        if (own != colors.end()) {
-            std::rotate(next, own, own + 1);
-        }
+    std::vector<Color> taken;
+    for (std::size_t i = 0; i <= index; ++i) {
+        taken.push_back(freeShadeOf(colorRoleOf(steps[i].scenario().protocol.id), taken));
     }
-    return colors[index % colors.size()];
+    return taken.back();
 }
 
-Line lessonStepLine(std::size_t index, ColorRole color)
+Line lessonStepLine(std::size_t index, Color color)
 {
     const std::vector<std::vector<double>> dashes = {{4, 2}, {1, 2}, {4, 2, 1, 2}, {4, 2, 1, 2, 1, 2}};
     return {.name = {}, .colorRole = color, .points = {}, .dashes = dashes[index % dashes.size()], .width = 1.1};

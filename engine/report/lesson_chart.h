@@ -11,11 +11,11 @@
 /// What the charts of a lesson have in common in the window and on paper.
 namespace gossip::report {
 
-/// Returns the color of the step with this \p index: that of its protocol or, if an earlier step has it, a free one.
-ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index);
+/// Returns the color of the step with this \p index: its protocol's hue, in a shade that earlier steps lack.
+Color lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index);
 
 /// Returns the style of a step's curve among the others. Neighbors differ in their dashes as well as in color.
-Line lessonStepLine(std::size_t index, ColorRole color);
+Line lessonStepLine(std::size_t index, Color color);
 
 /// Returns the axis for a metric of lessonTimeSeriesAt() in percent, or nullopt if the metric is read from the
 /// accuracy.

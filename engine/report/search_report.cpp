@@ -31,7 +31,7 @@ std::string modelSizeText(const ComparisonResult& result)
 }
 
 /// Returns nullopt for a finalist that has no place on the chart, whose traffic axis is logarithmic.
-std::optional<Marker> markerOfFinalist(const ComparisonResult& result, std::size_t index, ColorRole colorRole)
+std::optional<Marker> markerOfFinalist(const ComparisonResult& result, std::size_t index, Color colorRole)
 {
     const VariantResult& finalist = result.finalists[index];
     const std::optional<Estimate> value = result.rankedValueOf(finalist);

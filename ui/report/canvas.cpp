@@ -44,6 +44,41 @@ double leftEdgeFromAnchor(double width, Qt::AlignmentFlag alignment)
     return 0.0;
 }
 
+QString roleColorName(ColorRole role)
+{
+    switch (role) {
+    case ColorRole::ink:
+        return QStringLiteral("ink");
+    case ColorRole::muted:
+        return QStringLiteral("muted");
+    case ColorRole::primary:
+        return QStringLiteral("primary");
+    case ColorRole::resting:
+        return QStringLiteral("resting");
+    case ColorRole::gossip:
+        return QStringLiteral("gossip");
+    case ColorRole::allReduce:
+        return QStringLiteral("allReduce");
+    case ColorRole::localSgd:
+        return QStringLiteral("localSgd");
+    case ColorRole::server:
+        return QStringLiteral("server");
+    case ColorRole::localOnly:
+        return QStringLiteral("isolated");
+    case ColorRole::centralized:
+        return QStringLiteral("pooled");
+    case ColorRole::running:
+        return QStringLiteral("running");
+    case ColorRole::slow:
+        return QStringLiteral("slow");
+    case ColorRole::failed:
+        return QStringLiteral("failed");
+    case ColorRole::cut:
+        return QStringLiteral("cut");
+    }
+    return QStringLiteral("ink");
+}
+
 }  // namespace
 
 const QJsonObject& themeFile()
@@ -159,61 +194,16 @@ QColor reportColor(const QString& name, bool isDark)
     return QColor(theme.value(name).toString());
 }
 
-QString colorName(ColorRole role)
+QString colorName(report::Color color)
 {
-    switch (role) {
-    case ColorRole::ink:
-        return QStringLiteral("ink");
-    case ColorRole::muted:
-        return QStringLiteral("muted");
-    case ColorRole::primary:
-        return QStringLiteral("primary");
-    case ColorRole::resting:
-        return QStringLiteral("resting");
-    case ColorRole::gossip:
-        return QStringLiteral("gossip");
-    case ColorRole::allReduce:
-        return QStringLiteral("allReduce");
-    case ColorRole::localSgd:
-        return QStringLiteral("localSgd");
-    case ColorRole::server:
-        return QStringLiteral("server");
-    case ColorRole::localOnly:
-        return QStringLiteral("isolated");
-    case ColorRole::centralized:
-        return QStringLiteral("pooled");
-    case ColorRole::running:
-        return QStringLiteral("running");
-    case ColorRole::slow:
-        return QStringLiteral("slow");
-    case ColorRole::failed:
-        return QStringLiteral("failed");
-    case ColorRole::cut:
-        return QStringLiteral("cut");
-    case ColorRole::series1:
-        return QStringLiteral("series1");
-    case ColorRole::series2:
-        return QStringLiteral("series2");
-    case ColorRole::series3:
-        return QStringLiteral("series3");
-    case ColorRole::series4:
-        return QStringLiteral("series4");
-    case ColorRole::series5:
-        return QStringLiteral("series5");
-    case ColorRole::series6:
-        return QStringLiteral("series6");
-    case ColorRole::series7:
-        return QStringLiteral("series7");
-    case ColorRole::series8:
-        return QStringLiteral("series8");
-    }
-    return QStringLiteral("ink");
+    const int shade = color.shade % report::kShades;
+    return shade == 0 ? roleColorName(color.role) : roleColorName(color.role) + QString::number(shade);
 }
 
 Stroke strokeOf(const report::Line& line)
 {
     constexpr double kDashUnit = 1.25;  // Points.
-    const bool isThin = line.colorRole == ColorRole::centralized || line.colorRole == ColorRole::muted;
+    const bool isThin = line.colorRole.role == ColorRole::centralized || line.colorRole == ColorRole::muted;
     Stroke stroke{colorName(line.colorRole), line.width.value_or(isThin ? 0.9 : 1.6), line.dashes};
     for (double& length : stroke.dashes) {
         length *= kDashUnit;

@@ -84,8 +84,8 @@ void drawWithSeparateDigits(QPainter& painter, const QString& text, int begin, i
 /// Returns the theme color with the given name, including the heat map colors "heat0" to "heat5".
 QColor reportColor(const QString& name, bool isDark = false);
 
-/// Returns the name of the color for \p role in theme.json.
-QString colorName(report::ColorRole role);
+/// Returns the name of \p color in theme.json.
+QString colorName(report::Color color);
 /// Returns the stroke of a chart line.
 Stroke strokeOf(const report::Line& line);
 /// Returns the pen that draws a stroke with \p scale painter units per point.

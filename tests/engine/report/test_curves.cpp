@@ -34,7 +34,7 @@ private Q_SLOTS:
     void aSlowProtocolDoesNotSqueezeTheOthers();
     void aDivergingLossDoesNotFlattenTheOthers();
     void aDozenSettingsGetDistinctStyles();
-    void twoProtocolsOfOneFamilyDifferInColor();
+    void twoProtocolsOfOneFamilyDifferInShade();
     void highAccuraciesFillTheAxis();
 };
 
@@ -86,22 +86,24 @@ void TestCurves::aDozenSettingsGetDistinctStyles()
     CurveSet curves{std::vector<CurveGroup>(12, {{}, "gosgd", {}})};
     curves.groups[5].protocol = "allreduce";
     const std::vector<Line> lines = curveFigure(curves, CurveMetric::accuracy).lines;
-    std::set<std::pair<ColorRole, std::vector<double>>> styles;
+    std::set<std::pair<Color, std::vector<double>>> styles;
     for (const Line& line : lines) {
-        styles.emplace(line.colorRole, line.dashes);
+        styles.emplace(Color(line.colorRole.role, line.colorRole.shade % kShades), line.dashes);
     }
     QCOMPARE(styles.size(), lines.size());
     QVERIFY(lines[0].colorRole == ColorRole::gossip);
-    QVERIFY(lines[5].colorRole == ColorRole::allReduce);  // A protocol keeps its usual color.
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        QCOMPARE(lines[i].colorRole.role, i == 5 ? ColorRole::allReduce : ColorRole::gossip);
+    }
 }
 
-void TestCurves::twoProtocolsOfOneFamilyDifferInColor()
+void TestCurves::twoProtocolsOfOneFamilyDifferInShade()
 {
     CurveSet curves{std::vector<CurveGroup>(2, {{}, "gosgd", {}})};
     curves.groups[1].protocol = "gossip-average";
     const std::vector<Line> lines = curveFigure(curves, CurveMetric::accuracy).lines;
     QVERIFY(lines[0].colorRole == ColorRole::gossip);
-    QVERIFY(lines[1].colorRole != ColorRole::gossip);
+    QVERIFY(lines[1].colorRole == Color(ColorRole::gossip, 1));
 }
 
 void TestCurves::highAccuraciesFillTheAxis()

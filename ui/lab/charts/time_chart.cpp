@@ -87,9 +87,9 @@ QString valueWithUnit(const report::Axis& axis, double value, int digits)
 
 }  // namespace
 
-QColor curveColor(report::ColorRole role)
+QColor curveColor(report::Color color)
 {
-    return reportColor(colorName(role), theme().dark);
+    return reportColor(colorName(color), theme().dark);
 }
 
 TimeChart::TimeChart(const QString& name, int labelWidth, double magnification, QWidget* parent)

@@ -15,8 +15,8 @@ class QValueAxis;
 
 namespace gossip::ui {
 
-/// Returns the color of \p role in the current theme.
-QColor curveColor(report::ColorRole role);
+/// Returns \p color in the current theme.
+QColor curveColor(report::Color color);
 
 /// A live chart of values over the course of runs. Qt Charts draws the lines, which must have no gaps, in front of the
 /// axes that all charts share. The names of the lines follow their ends, and move apart if they collide. If the plot is

@@ -70,7 +70,7 @@ report::LineFigure liveFigure(const LabRunPtr& run)
 }
 
 /// Adds \p curve, named with its latest value. A curve that has ended in a gap gets no name.
-void addNamedCurve(report::LineFigure& figure, const SeriesBuffer& curve, const QString& name, report::ColorRole color)
+void addNamedCurve(report::LineFigure& figure, const SeriesBuffer& curve, const QString& name, report::Color color)
 {
     report::Line style{.name = {}, .colorRole = color, .points = {}, .width = kDemoLineWidth};
     if (const std::optional<QPointF> newest = curve.newest()) {
@@ -115,10 +115,9 @@ SeriesBuffer workerCurve(const LabRun& run, int worker)
 /// Adds one curve per factory, because their mean would hide what a partition does to each.
 void addFactoryCurves(report::LineFigure& figure, const LabRun& run)
 {
-    constexpr std::array kColors{report::ColorRole::gossip, report::ColorRole::cut, report::ColorRole::running};
     for (int worker = 0; worker < run.scenario.workers.count; ++worker) {
         addNamedCurve(figure, workerCurve(run, worker), RunTexts::replicaTitle(run.scenario, worker),
-                      kColors[std::size_t(worker) % kColors.size()]);
+                      {run.color.role, worker});
     }
 }
 
@@ -535,7 +534,7 @@ report::LineFigure DemoPage::trainingFigure()
     const LabRunPtr& local = m_demo.lab(DemoRun::alone).history().selected();
     report::LineFigure figure = liveFigure(shown);
     if (local && scene < DemoScene::breakIt) {
-        addNamedCurve(figure, local->curves().score, tr("Alone"), report::ColorRole::resting);
+        addNamedCurve(figure, local->curves().score, tr("Alone"), report::ColorRole::localOnly);
     }
     if (shown && scene == DemoScene::together) {
         addNamedCurve(figure, shown->curves().score, tr("Gossip"), report::ColorRole::gossip);
