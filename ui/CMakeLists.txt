@@ -39,7 +39,7 @@ gossip_ui_module(common common/cluster common/forms common/model common/plot com
 set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report gossip_ui_common)
 
 # The pages. Comparisons start from the Lab's settings, and lessons run in the Lab.
-gossip_ui_module(lab/session lab/session/sources
+gossip_ui_module(lab/session lab/session/measurements lab/session/sources
     MODULES ${shared})
 gossip_ui_module(lab lab/charts lab/demo lab/inspect lab/map lab/playground lab/rule lab/runs lab/settings
     MODULES ${shared} gossip_ui_lab_session)

@@ -34,7 +34,7 @@ enum class ColorRole {
     cut
 };
 
-inline constexpr int kShades = 4;               ///< How many the hue of each family of protocols has.
+inline constexpr int kShades = 4;                ///< How many the hue of each family of protocols has.
 inline constexpr int kLineStyles = 3 * kShades;  ///< How many lines of one hue differ in their shades or dashes.
 
 /// A color in one of its shades. A family of protocols keeps its hue everywhere, and its lines differ in shade.

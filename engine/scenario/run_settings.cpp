@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/run_settings.h"
 
-#include "engine/core/list_search.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <set>
 
 namespace gossip {
@@ -50,24 +49,19 @@ std::string paceSettingOf(const Scenario& scenario)
     return R"("several-pcs")";
 }
 
-/// Returns how many of the \p runs have each value of \p key.
-std::map<std::string, int> countSettingValues(const std::vector<const RunSettings*>& runs, const std::string& key)
+/// Adds the values in which the link or the PC of a site differs from those of all sites.
+void addOwnSiteSettings(const Scenario& scenario, RunSettings& settings)
 {
-    std::map<std::string, int> counts;
-    for (const RunSettings* run : runs) {
-        if (const auto found = run->find(key); found != run->end()) {
-            ++counts[found->second];
+    const nlohmann::json sites = nlohmann::json::parse(fieldValue(scenario, "sites"));
+    for (const auto& [site, own] : sites.items()) {
+        for (const auto& [name, value] : own.items()) {
+            const std::string key = kSiteSettingPrefix + site + '.' + name;
+            const auto general = settings.find(describeKey(key).path);
+            if (general != settings.end() && general->second != value.dump()) {
+                settings[key] = value.dump();
+            }
         }
     }
-    return counts;
-}
-
-bool isMostCommonValue(const std::vector<const RunSettings*>& runs, const std::string& key, const std::string& value)
-{
-    std::map<std::string, int> others = countSettingValues(runs, key);
-    const int count = others[value];
-    others.erase(value);
-    return std::ranges::all_of(others, [count](const auto& other) { return other.second < count; });
 }
 
 }  // namespace
@@ -95,11 +89,12 @@ RunSettings settingsInEffect(const Scenario& scenario)
         }
     }
     settings["faults"] = fieldValue(used, "faults");
-    for (const char* key : {"workers.speed", "topology_changes", "sites"}) {  // No form has a field for these.
+    for (const char* key : {"workers.speed", "topology_changes"}) {  // No form has a field for these.
         if (hasEffect(used, key)) {
             settings[key] = fieldValue(used, key);
         }
     }
+    addOwnSiteSettings(used, settings);
     settings[kDataSetting] = dataSettingOf(used);
     settings[kPaceSetting] = paceSettingOf(used);
     if (used.workload == Workload::training) {
@@ -124,6 +119,15 @@ const std::vector<std::string>& mainSettings()
     return keys;
 }
 
+std::optional<std::string> settingValue(const RunSettings& run, const std::string& key)
+{
+    auto found = run.find(key);
+    if (found == run.end() && key.starts_with(kSiteSettingPrefix)) {
+        found = run.find(describeKey(key).path);
+    }
+    return found == run.end() ? std::nullopt : std::optional(found->second);
+}
+
 std::vector<std::string> differingSettings(const std::vector<const RunSettings*>& runs)
 {
     std::map<std::string_view, std::string_view> firstValues;
@@ -136,6 +140,17 @@ std::vector<std::string> differingSettings(const std::vector<const RunSettings*>
             }
         }
     }
+    // A run in which a site has no value of its own has the value of all sites.
+    for (const auto& first : firstValues) {
+        const std::string key(first.first);
+        const auto hasOtherValue = [&](const RunSettings* run) {
+            const std::optional<std::string> value = settingValue(*run, key);
+            return value && *value != first.second;
+        };
+        if (key.starts_with(kSiteSettingPrefix) && std::ranges::any_of(runs, hasOtherValue)) {
+            differing.insert(key);
+        }
+    }
     std::vector<std::string> keys;
     for (const std::string& key : mainSettings()) {
         if (differing.erase(key) > 0) {
@@ -144,34 +159,6 @@ std::vector<std::string> differingSettings(const std::vector<const RunSettings*>
     }
     keys.insert(keys.end(), differing.begin(), differing.end());
     return keys;
-}
-
-std::vector<std::string> distinguishingSettings(const RunSettings& run, const std::vector<const RunSettings*>& runs,
-                                                const std::vector<std::string>& differing)
-{
-    std::vector<const RunSettings*> lookAlikes = runs;
-    std::vector<std::string> unusualKeys;
-    std::optional<std::string> lastTellingKey;
-    for (const std::string& key : differing) {
-        if (!run.contains(key)) {
-            continue;
-        }
-        const std::string& value = run.at(key);
-        const auto hasOtherValue = [&](const RunSettings* other) {
-            return other->contains(key) && other->at(key) != value;
-        };
-        const bool tellsApart = std::erase_if(lookAlikes, hasOtherValue) > 0;
-        if (tellsApart) {
-            lastTellingKey = key;
-        }
-        if (!isMostCommonValue(runs, key, value) && (tellsApart || contains(mainSettings(), key))) {
-            unusualKeys.push_back(key);
-        }
-    }
-    if (unusualKeys.empty() && lastTellingKey) {
-        return {*lastTellingKey};
-    }
-    return unusualKeys;
 }
 
 }  // namespace gossip

@@ -4,6 +4,7 @@
 #include "engine/core/spec/scenario.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,12 +26,17 @@ RunPace paceOf(const Scenario& scenario);
 /// - kDataSetting is the id of a built-in dataset, the path of the user's, or the workload if that has no data;
 /// - kModelSetting is the id of a built-in model, or the list of layers;
 /// - kPaceSetting is the name of the RunPace.
+///
+/// A key such as "sites.A.latency_ms" is there only if the site's value is not that of all sites.
 using RunSettings = std::map<std::string, std::string>;
 inline constexpr const char* kDataSetting = "data";
 inline constexpr const char* kModelSetting = "model";
 inline constexpr const char* kPaceSetting = "pace";
+inline constexpr const char* kSiteSettingPrefix = "sites.";
 
 RunSettings settingsInEffect(const Scenario& scenario);
+/// Returns the value of \p key in \p run, or nullopt if it has no effect. A site without its own has that of all sites.
+std::optional<std::string> settingValue(const RunSettings& run, const std::string& key);
 
 /// The settings that describe an experiment best, with the most telling one first.
 const std::vector<std::string>& mainSettings();
@@ -38,12 +44,5 @@ const std::vector<std::string>& mainSettings();
 /// Returns the keys that have more than one value among the \p runs in which they take effect. The mainSettings() come
 /// first.
 std::vector<std::string> differingSettings(const std::vector<const RunSettings*>& runs);
-
-/// Returns the \p differing keys that name \p run among the \p runs: its unusual mainSettings(), and as few others as
-/// it takes to tell it apart. The most common value of a key goes without saying. A run with only such values is named
-/// by the key that tells it from the run that is most like it.
-/// \param differing  The differingSettings() of \p runs.
-std::vector<std::string> distinguishingSettings(const RunSettings& run, const std::vector<const RunSettings*>& runs,
-                                                const std::vector<std::string>& differing);
 
 }  // namespace gossip

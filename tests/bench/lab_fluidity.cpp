@@ -86,7 +86,7 @@ void measureFrames(MainWindow& window, const char* title)
                 quantile(map.clickLatenciesMs, 0.95), quantile(map.clickLatenciesMs, 1.0));
 }
 
-/// Adds nine simulated runs with different gossip probabilities to the list.
+/// Adds nine simulated runs with different gossip probabilities to the list, and checks them so that they stay drawn.
 void makeNineRuns(LabSession& lab, const char* example, const Settings& settings)
 {
     lab.control().setPace(0.0);
@@ -96,6 +96,7 @@ void makeNineRuns(LabSession& lab, const char* example, const Settings& settings
         startRun(lab, example, own);
         waitForEnd(lab);
     }
+    lab.history().setChecked(lab.history().runs(), true);
     lab.control().setPace(1.0);
 }
 
@@ -145,8 +146,10 @@ void measureList(Language& language)
     const auto& list = user::control<QTableView>(*window, QStringLiteral("Runs"));
     waitUntil([&] { return list.model()->rowCount() == kRuns; });
     const qint64 listedMs = clock.elapsed();
+    clock.start();
+    window->lab().history().setChecked(window->lab().history().runs(), true);
     waitUntil([&] { return std::ranges::all_of(window->lab().drawnRuns(), &LabRun::hasStarted); });
-    std::printf("a new window lists %d runs after %lld ms, and draws ten of them after %lld ms\n", kRuns, listedMs,
+    std::printf("a new window lists %d runs after %lld ms; checking all and drawing takes %lld ms\n", kRuns, listedMs,
                 clock.elapsed());
 }
 

@@ -15,9 +15,11 @@
 #include "ui/lab/run_bar.h"
 #include "ui/lab/runs/run_panel.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_comparison.h"
 #include "ui/lab/settings/settings_sheet.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QSettings>
 #include <QSplitter>
 
@@ -30,9 +32,8 @@ namespace {
 constexpr int kLabRefreshMs = 100;
 constexpr int kFullSpeedRefreshMs = 250;  // At full speed, whatever the window takes is taken from the workers.
 constexpr Px kSidebarWidth(280);
-constexpr Px kChartsHeight(480);
-constexpr Px kRunListHeight(165);
-constexpr QLatin1String kSplitterKey("lab/splitter");
+constexpr double kShareAboveList = 0.69;  // Of the window's height.
+constexpr QLatin1String kDividerKey("lab/share above list");
 
 }  // namespace
 
@@ -60,9 +61,8 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     m_column = new QVBoxLayout(sheet);
     m_column->setContentsMargins(20, 10, 20, 6);
     m_column->setSpacing(8);
-    m_column->addWidget(m_pcBar);
-    m_column->addWidget(m_runBar);
-    m_column->addWidget(makeSplitter(), 1);
+    makeSplitter();
+    m_column->addWidget(m_splitter, 1);
     connectSignals();
     refresh();
 }
@@ -102,27 +102,42 @@ void LabPage::connectSignals()
     connect(m_exporter, &RunExporter::exported, this, &LabPage::exported);
 }
 
-/// Puts the map and the charts above the list of runs. The user's division of the room is remembered.
-QSplitter* LabPage::makeSplitter()
+/// Puts the bars, the map and the charts above the list of runs. The user's division of the room is remembered.
+void LabPage::makeSplitter()
 {
-    auto* middle = new QWidget;
-    m_middle = new QHBoxLayout(middle);
-    m_middle->setContentsMargins({});
+    m_middle = new QHBoxLayout;
     m_middle->setSpacing(20);
     m_middle->addWidget(m_tabs);
     m_middle->addWidget(m_charts);
-    auto* splitter = new QSplitter(Qt::Vertical);
-    setRole(splitter, "ruled");
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(middle);
-    splitter->addWidget(m_runs);
-    splitter->setStretchFactor(0, 3);
-    splitter->setStretchFactor(1, 1);
-    splitter->setSizes({kChartsHeight.rounded(), kRunListHeight.rounded()});
-    splitter->restoreState(QSettings().value(kSplitterKey).toByteArray());
-    connect(splitter, &QSplitter::splitterMoved, this,
-            [splitter] { StoredSettings().setValue(kSplitterKey, splitter->saveState()); });
-    return splitter;
+    auto* upper = new QWidget;
+    auto* upperColumn = new QVBoxLayout(upper);
+    upperColumn->setContentsMargins({});
+    upperColumn->setSpacing(m_column->spacing());
+    upperColumn->addWidget(m_pcBar);
+    upperColumn->addWidget(m_runBar);
+    upperColumn->addLayout(m_middle, 1);
+    m_splitter = new QSplitter(Qt::Vertical);
+    setRole(m_splitter, "ruled");
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->addWidget(upper);
+    m_splitter->addWidget(m_runs);
+    m_splitter->installEventFilter(this);
+    const double stored = QSettings().value(kDividerKey).toDouble();
+    m_shareAboveList = 0.0 < stored && stored < 1.0 ? stored : kShareAboveList;
+    connect(m_splitter, &QSplitter::splitterMoved, this, [this, upper] {
+        m_shareAboveList = double(upper->height()) / window()->height();
+        StoredSettings().setValue(kDividerKey, m_shareAboveList);
+    });
+}
+
+/// The divider follows the window and not the page, so that a message below the page moves nothing under the pointer.
+bool LabPage::eventFilter(QObject* watched, QEvent* event)
+{
+    if (watched == m_splitter && event->type() == QEvent::Resize) {
+        const int above = qRound(m_shareAboveList * window()->height());
+        m_splitter->setSizes({above, std::max(1, m_splitter->height() - m_splitter->handleWidth() - above)});
+    }
+    return QWidget::eventFilter(watched, event);
 }
 
 void LabPage::exportRun(RunExporter::Kind kind)
@@ -130,7 +145,7 @@ void LabPage::exportRun(RunExporter::Kind kind)
     const bool isTable = kind == RunExporter::Kind::csv || kind == RunExporter::Kind::workersCsv;
     std::vector<LabRunPtr> runs;
     if (isTable) {
-        runs = m_lab.drawnRuns();
+        runs = m_lab.checkedRuns();
     } else if (m_lab.history().selected()) {
         runs = {m_lab.history().selected()};
     }
@@ -138,7 +153,7 @@ void LabPage::exportRun(RunExporter::Kind kind)
         Q_EMIT failed(tr("There is nothing to export yet. Start a run, or select one in the list."));
         return;
     }
-    m_exporter->exportAs(kind, runs);
+    m_exporter->exportAs(kind, runs, RunComparison(m_lab.history().runs()));
 }
 
 void LabPage::setLessonView(const std::optional<LessonView>& view)

@@ -58,9 +58,10 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    QSplitter* makeSplitter();
+    void makeSplitter();
     void connectSignals();
     [[nodiscard]] QString advice() const;
     void scheduleRefresh();
@@ -78,6 +79,8 @@ private:
     RunExporter* m_exporter;
     QHBoxLayout* m_middle = nullptr;
     QVBoxLayout* m_column = nullptr;
+    QSplitter* m_splitter = nullptr;
+    double m_shareAboveList = 0.0;
     bool m_hasRunList = true;
     bool m_hasSidebar = true;
     QTimer m_refreshTimer;

@@ -93,7 +93,7 @@ std::string labelsOfExportedRun(const ExportedRun& run, const std::vector<std::s
     CsvBuilder labels;
     labels.field(run.number).field(run.name);
     for (const std::string& key : keys) {
-        const std::string json = run.settings.contains(key) ? run.settings.at(key) : std::string();
+        const std::string json = settingValue(run.settings, key).value_or(std::string());
         const auto value = nlohmann::json::parse(json, nullptr, false);
         if (value.is_number_float()) {
             labels.field(value.get<double>());

@@ -4,8 +4,6 @@
 
 #include <QTest>
 
-#include <set>
-
 namespace test_run_settings {
 
 using namespace gossip;
@@ -33,16 +31,6 @@ Keys differencesOf(const Settings& first, const Settings& second)
 {
     return differingSettings(
         pointersTo({settingsInEffect(scenarioWith(first)), settingsInEffect(scenarioWith(second))}));
-}
-
-std::vector<Keys> labelsOf(const std::vector<RunSettings>& runs)
-{
-    const std::vector<const RunSettings*> pointers = pointersTo(runs);
-    std::vector<Keys> labels;
-    for (const RunSettings& run : runs) {
-        labels.push_back(distinguishingSettings(run, pointers, differingSettings(pointers)));
-    }
-    return labels;
 }
 
 }  // namespace
@@ -87,56 +75,12 @@ private Q_SLOTS:
                  Keys({"workers.count", "network.latency_ms"}));
     }
 
-    void aLabelNamesWhatIsUnusual()
+    void aSiteDiffersOnlyInTheValuesThatTakeEffect()
     {
-        const RunSettings base = {{"a", "1"}, {"b", "1"}};
-        const RunSettings otherA = {{"a", "2"}, {"b", "1"}};
-        const RunSettings otherB = {{"a", "1"}, {"b", "2"}};
-        QCOMPARE(labelsOf({base, otherA, otherB}), std::vector<Keys>({{"b"}, {"a"}, {"b"}}));
-        QCOMPARE(labelsOf({base, base}), std::vector<Keys>(2));
-    }
-
-    void theMostUsualRunIsNamedByWhatWasChanged()
-    {
-        const RunSettings first = {{"protocol.id", "gosgd"}, {"workers.count", "3"}, {"protocol.probability", "0.5"}};
-        const RunSettings rival = {{"protocol.id", "isolated"}, {"workers.count", "3"}};
-        const RunSettings second = {{"protocol.id", "gosgd"}, {"workers.count", "3"}, {"protocol.probability", "0.1"}};
-        const RunSettings third = {{"protocol.id", "gosgd"}, {"workers.count", "6"}, {"protocol.probability", "0.1"}};
-        QCOMPARE(labelsOf({first, rival, second, third}),
-                 std::vector<Keys>(
-                     {{"protocol.probability"}, {"protocol.id"}, {"protocol.probability"}, {"workers.count"}}));
-    }
-
-    void aLabelLeavesOutWhatAnEarlierKeyHasSettled()
-    {
-        const RunSettings first = {{"a", "1"}, {"b", "1"}};
-        const RunSettings second = {{"a", "2"}, {"b", "2"}};
-        const RunSettings withoutB = {{"a", "3"}};
-        QCOMPARE(labelsOf({first, second, withoutB}), std::vector<Keys>(3, {"a"}));
-    }
-
-    void differentRunsNeverShareALabel()
-    {
-        // This tries every set of runs that three keys with two values each allow.
-        for (int set = 1; set < 256; ++set) {
-            std::vector<RunSettings> runs;
-            for (int run = 0; run < 8; ++run) {
-                if ((set >> run & 1) == 1) {
-                    runs.push_back({{"a", std::to_string(run & 1)},
-                                    {"b", std::to_string(run & 2)},
-                                    {"c", std::to_string(run & 4)}});
-                }
-            }
-            const std::vector<Keys> labels = labelsOf(runs);
-            std::set<std::string> texts;
-            for (std::size_t i = 0; i < runs.size(); ++i) {
-                std::string text;
-                for (const std::string& key : labels[i]) {
-                    text += key + runs[i].at(key);
-                }
-                QVERIFY2(texts.insert(text).second, qPrintable(QString("Set %1: %2").arg(set).arg(text.c_str())));
-            }
-        }
+        const std::string own = R"(sites={"1": {"latency_ms": 60, "packet_loss": 0, "pc": "slow"}})";
+        QCOMPARE(differencesOf({}, {own}), Keys({"sites.1.latency_ms", "sites.1.pc"}));
+        QCOMPARE(differencesOf({own}, {own}), Keys());
+        QCOMPARE(differencesOf({"protocol.id=isolated"}, {"protocol.id=isolated", own}), Keys{"sites.1.pc"});
     }
 };
 

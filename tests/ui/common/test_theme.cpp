@@ -229,6 +229,11 @@ void TestTheme::textsAndShapesStandOut()
     for (const QString& shape : kSeries + kStates + QStringList{QStringLiteral("border")}) {
         check(shape, QStringLiteral("panel"), kShapeContrast);
     }
+    for (const QString& hue : kSeries) {
+        for (int shade = 1; shade < gossip::report::kShades; ++shade) {
+            check(hue + QString::number(shade), QStringLiteral("panel"), kShapeContrast);
+        }
+    }
 }
 
 void TestTheme::colorsDifferForEveryColorVisionType_data()

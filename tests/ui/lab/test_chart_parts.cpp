@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/message_animator.h"
-#include "ui/lab/session/series_buffer.h"
+#include "ui/lab/session/measurements/series_buffer.h"
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"
 #include "ui/report/axes.h"

@@ -7,6 +7,7 @@
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
 #include "ui/lab/session/examples.h"
+#include "ui/lab/session/run_comparison.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -47,7 +48,7 @@ QString request(RunExporter& exporter, Kind kind, const LabRunPtr& run, const QS
     if (const LabRunPtr opponent = run->opponent.lock()) {
         runs.push_back(opponent);
     }
-    exporter.exportAs(kind, runs);
+    exporter.exportAs(kind, runs, RunComparison(runs));
     return proposedName;
 }
 

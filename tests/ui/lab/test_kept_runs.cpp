@@ -6,7 +6,6 @@
 #include "tests/ui/support/lab_rig.h"
 #include "ui/lab/demo/demo_session.h"
 #include "ui/lab/session/examples.h"
-#include "ui/lab/session/run_comparison.h"
 
 #include <QTimer>
 
@@ -69,9 +68,23 @@ class TestKeptRuns : public QObject {
     void remove(int row, const QString& answer)
     {
         m_rig->rows().click(row);
-        QTimer::singleShot(0, this, [answer] { user::click(*QApplication::activeModalWidget(), answer); });
-        user::control<QAbstractButton>(*m_rig->page, "Remove…").click();
+        m_rig->menuEntry("Remove…").trigger();
+        bool isAnswered = false;
+        QTimer::singleShot(0, this, [&] {
+            user::click(*QApplication::activeModalWidget(), answer);
+            isAnswered = true;
+        });
+        LabRig::waitFor([&isAnswered] { return isAnswered; }, "the question");
         LabRig::settle();
+    }
+
+    [[nodiscard]] std::vector<std::string> differingSettingsOfAllRuns() const
+    {
+        std::vector<const RunSettings*> settings;
+        for (const LabRunPtr& run : m_rig->lab().history().runs()) {
+            settings.push_back(&run->settings());
+        }
+        return differingSettings(settings);
     }
 
     [[nodiscard]] qsizetype folderCount() const
@@ -107,13 +120,14 @@ private Q_SLOTS:
     void allRunsStayWithTheirNamesColorsAndCheckMarks()
     {
         makeRuns(9);
+        m_rig->rows().checkAll();
         m_rig->rows().toggleCheck(2);
         m_rig->lab().history().rename(m_rig->lab().history().runs().front(), "二台, \"first\"");
         const QStringList rows = shownRows();
         const QStringList curves = m_rig->curveNames("Accuracy");
         QCOMPARE(rows.size(), 9);
         QCOMPARE(curves.size(), 8);
-        std::set<report::ColorRole> colors;
+        std::set<report::Color> colors;
         for (const LabRunPtr& run : m_rig->lab().drawnRuns()) {
             colors.insert(run->color);
         }
@@ -122,7 +136,8 @@ private Q_SLOTS:
         m_rig->restart();
         QCOMPARE(shownRows(), rows);
         QCOMPARE(m_rig->curveNames("Accuracy"), curves);
-        QVERIFY(m_rig->text().contains("on disk"));
+        m_rig->rows().click(0);
+        QVERIFY(m_rig->menuEntry("Remove…").text().contains("on disk"));
         QCOMPARE(m_rig->runToTheEnd()->number, 10);
         QCOMPARE(folderCount(), 10);
         QCOMPARE(m_rig->failures, QStringList());
@@ -155,8 +170,9 @@ private Q_SLOTS:
         QSettings().sync();
 
         m_rig->open();
-        QCOMPARE(m_rig->rows().cells("Run"), QStringList({"#3: unfinished", "#2", "#1"}));
-        QCOMPARE(m_rig->curveNames("Accuracy").size(), 3);
+        QCOMPARE(m_rig->rows().count(), 3);
+        QVERIFY(m_rig->rows().cell(0, "Run").endsWith("(unfinished)"));
+        QCOMPARE(m_rig->curveNames("Accuracy").size(), 2);
         QVERIFY(m_rig->lab().history().runs().back()->summary->outcome != RunState::finished);
     }
 
@@ -187,14 +203,14 @@ private Q_SLOTS:
         QCOMPARE(m_rig->lab().drawnRuns().size(), std::size_t{1});
         m_rig->runToTheEnd();
         QCOMPARE(m_rig->lab().drawnRuns().size(), std::size_t{2});
-        QCOMPARE(RunComparison(m_rig->lab().drawnRuns()).differingKeys(), std::vector<std::string>());
+        QCOMPARE(differingSettingsOfAllRuns(), std::vector<std::string>());
         QVERIFY(m_rig->lab().drawnRuns().front()->curves().messages.size() > 1);
 
         m_rig->load({"dataset.id=digits"});
         m_rig->rows().doubleClick(1);
         m_rig->runToTheEnd();
-        QCOMPARE(m_rig->lab().drawnRuns().size(), std::size_t{3});
-        QCOMPARE(RunComparison(m_rig->lab().drawnRuns()).differingKeys(), std::vector<std::string>());
+        QCOMPARE(m_rig->lab().comparableRuns().size(), std::size_t{3});
+        QCOMPARE(differingSettingsOfAllRuns(), std::vector<std::string>());
         QCOMPARE(m_rig->failures, QStringList());
     }
 
@@ -205,7 +221,7 @@ private Q_SLOTS:
         m_rig->restart();
         m_rig->load({"protocol.id=rule", "protocol.script=function on_start() n = 2 end"});
         m_rig->runToTheEnd();
-        QCOMPARE(m_rig->rows().cells("Protocol").removeDuplicates(), 0);
+        QCOMPARE(m_rig->rows().names().removeDuplicates(), 0);
     }
 
     void runsOnOtherDataAreListedButNotDrawn()
@@ -219,7 +235,7 @@ private Q_SLOTS:
         m_rig->restart();
         QCOMPARE(m_rig->rows().count(), 3);
         QCOMPARE(m_rig->curveNames("Accuracy"), QStringList("#3: GoSGD"));
-        QVERIFY(m_rig->rows().cell(0, "Data") != m_rig->rows().cell(1, "Data"));
+        QVERIFY(m_rig->rows().names()[0] != m_rig->rows().names()[1]);
         m_rig->rows().click(2);
         QTRY_COMPARE_WITH_TIMEOUT(m_rig->curveNames("Accuracy"), QStringList("#1: GoSGD"), user::kPatienceMs);
     }
@@ -259,11 +275,9 @@ private Q_SLOTS:
         overwrite(folders[4] + "/workers.csv", {});
         m_rig->open();
         const QStringList listed = m_rig->rows().cells("Run");
-        QCOMPARE(listed.front(), "#6");
-        QVERIFY(listed.contains("#3: unfinished"));  // Its tables still tell how it went.
-        QVERIFY(!listed.contains("#2"));
-        QVERIFY(!listed.contains("#1"));
-        QVERIFY(m_rig->curveNames("Accuracy").contains("#6: 7 workers"));
+        QCOMPARE(listed.front(), "#6: GoSGD · 7 workers");
+        QCOMPARE(listed.back(), "#3: GoSGD (unfinished)");  // Its tables still tell how it went.
+        QVERIFY(m_rig->curveNames("Accuracy").contains(listed.front()));
         for (int row = 0; row < listed.size(); ++row) {
             m_rig->rows().click(row);
             QVERIFY(!m_rig->page->grab().isNull());
@@ -271,7 +285,7 @@ private Q_SLOTS:
 
         QVERIFY(QDir().rename(m_rig->path("elsewhere"), folders[0]));
         m_rig->restart();
-        QCOMPARE(m_rig->rows().cells("Run").back(), "#1");
+        QCOMPARE(m_rig->rows().cells("Run").back(), "#1: GoSGD");
         QCOMPARE(folderCount(), 6);
     }
 
@@ -296,7 +310,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(folders[1]));
         QVERIFY(QFile::exists(folders[0] + "/metrics.csv"));
         m_rig->restart();
-        QCOMPARE(m_rig->rows().cells("Run"), QStringList("#1"));
+        QCOMPARE(m_rig->rows().cells("Run"), QStringList("#1: GoSGD"));
     }
 
     void aRepeatedRivalKeepsOneRowAcrossARestartAndGoesWithIt()
@@ -305,9 +319,9 @@ private Q_SLOTS:
         m_rig->runToTheEnd();
         m_rig->restart();
         m_rig->runToTheEnd();
-        QCOMPARE(m_rig->rows().cells("Run"), QStringList({"#3", "#2", "#1"}));
+        QCOMPARE(m_rig->rows().cells("Run"), QStringList({"#3: GoSGD", "#2: Local only", "#1: GoSGD"}));
         m_rig->restart();
-        QCOMPARE(m_rig->rows().cells("Protocol"), QStringList({"GoSGD", "Local only", "GoSGD"}));
+        QCOMPARE(m_rig->rows().names(), QStringList({"GoSGD", "Local only", "GoSGD"}));
         remove(1, "Remove");
         QCOMPARE(folderCount(), 2);
     }
@@ -355,9 +369,9 @@ private Q_SLOTS:
         m_rig->start();
         m_rig->sessions->lessons.end();  // The run is still under way.
         m_rig->waitForEnd();
-        QCOMPARE(m_rig->rows().cells("Run"), QStringList("#1"));
+        QCOMPARE(m_rig->rows().cells("Run"), QStringList("#1: GoSGD"));
         m_rig->restart();
-        QCOMPARE(m_rig->rows().cells("Run"), QStringList("#1"));
+        QCOMPARE(m_rig->rows().cells("Run"), QStringList("#1: GoSGD"));
         QCOMPARE(folderCount(), 1);
     }
 

@@ -233,6 +233,7 @@ private Q_SLOTS:
             m_rig->setWorkers(workers);
             runs.push_back(m_rig->runToTheEnd());
         }
+        m_rig->rows().toggleCheck(2);
         m_rig->rows().toggleCheck(1);
         processPendingEvents();
         std::map<QString, QImage> before;
@@ -244,7 +245,7 @@ private Q_SLOTS:
         QVERIFY2(!reading.contains("#2"), qPrintable(reading));
         for (const LabRunPtr& run : {runs[0], runs[2]}) {
             const test::CsvRow row = evaluationsOf(*run)[1];
-            const QRegularExpression entry(QString(R"(#%1\W+\d workers\W+([\d.]+))").arg(run->number));
+            const QRegularExpression entry(QString(R"(#%1: GoSGD(?: · \d workers)?\W+([\d.]+))").arg(run->number));
             const double read = entry.match(reading).captured(1).toDouble();
             QCOMPARE(row["time_s"].toDouble(), 0.2);
             QVERIFY2(std::abs(read - 100.0 * row["test_accuracy"].toDouble()) < 0.06, qPrintable(reading));

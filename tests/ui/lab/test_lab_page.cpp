@@ -109,7 +109,6 @@ private Q_SLOTS:
         for (const LabRunPtr& run : m_lab->history().shownRuns()) {
             QCOMPARE(run->scenario.clock, Clock::live);
         }
-        QVERIFY(!runs().titles().contains("Idle time"));
         QVERIFY(!user::findIn<QComboBox>(*m_page, "Speed"));
         QVERIFY(user::findIn<Timeline>(*m_page, "Timeline") == nullptr);  // Neither of the two ever waits.
         QCOMPARE(m_lab->history().selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
@@ -231,7 +230,7 @@ private Q_SLOTS:
         stop();
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().selected()->scenario.network.packetLoss, 0.1);
-        QTRY_COMPARE_WITH_TIMEOUT(runs().cell(0, "Packet loss"), "10 %", kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(runs().cell(0, "Run").contains("packet loss 10 %"), kPatienceMs);
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -311,7 +310,7 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
-        QTRY_COMPARE_WITH_TIMEOUT(runs().cells("Protocol"), QStringList({"Local only", "GoSGD"}), kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(runs().names(), QStringList({"Local only", "GoSGD (stopped)"}), kPatienceMs);
         QTRY_VERIFY_WITH_TIMEOUT(chart("Accuracy").lines.front().colorRole != chart("Accuracy").lines.back().colorRole,
                                  kPatienceMs);
         runs().click(1);

@@ -3,9 +3,11 @@
 // Labels: threads
 #include "tests/ui/support/lab_rig.h"
 #include "tests/ui/support/python_csv.h"
+#include "ui/common/message_bar.h"
 #include "ui/lab/session/examples.h"
-#include "ui/lab/session/run_colors.h"
+#include "ui/lab/session/run_texts.h"
 
+#include <QBoxLayout>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -61,6 +63,16 @@ class TestRunList : public QObject {
         m_rig->waitForEnd();
     }
 
+    [[nodiscard]] QList<int> drawnNumbers() const
+    {
+        QList<int> numbers;
+        for (const LabRunPtr& run : lab().drawnRuns()) {
+            numbers << run->number;
+        }
+        std::sort(numbers.begin(), numbers.end());
+        return numbers;
+    }
+
     QList<test::CsvRow> exportWith(const QString& button)
     {
         const QString path = m_rig->path(button + ".csv");
@@ -73,7 +85,7 @@ class TestRunList : public QObject {
         });
         typist.start(10);
         const QSignalSpy exported(m_rig->page.get(), &LabPage::exported);
-        user::click(*m_rig->page, button);
+        m_rig->menuEntry(button).trigger();
         LabRig::waitFor([&] { return !exported.isEmpty() || !m_rig->failures.isEmpty(); }, "the export");
         return test::readCsvWithPython(path);
     }
@@ -89,53 +101,132 @@ private Q_SLOTS:
     }
     void cleanup() { m_rig.reset(); }
 
-    void whatDiffersGetsAColumnAndNamesTheCurve()
+    void whatTheUserChangedNamesTheRowAndTheCurve()
     {
         runWith({2});
-        const QStringList resultTitles = rows().titles();
-        QVERIFY(m_rig->text().contains("2 workers"));
+        const QStringList titles = rows().titles();
         runWith({32, 8});
-        QCOMPARE(rows().titles().size(), resultTitles.size() + 1);
-        QCOMPARE(rows().cells("Workers"), QStringList({"8", "32", "2"}));
-        QCOMPARE(m_rig->curveNames("Accuracy"), QStringList({"#1: 2 workers", "#2: 32 workers", "#3: 8 workers"}));
-        const QString shared = m_rig->text().split(u'\n').filter("p = 50 %").value(0);
-        QVERIFY2(shared.contains("GoSGD"), qPrintable(m_rig->text()));
-        QVERIFY2(!shared.contains("workers"), qPrintable(shared));
+        QCOMPARE(rows().titles(), titles);
+        QCOMPARE(rows().names(), QStringList({"GoSGD · 8 workers", "GoSGD · 32 workers", "GoSGD"}));
+        QCOMPARE(m_rig->curveNames("Accuracy"), QStringList({"#2: GoSGD · 32 workers", "#3: GoSGD · 8 workers"}));
     }
 
-    void theLineBelowTheListNamesANetworkThatIsNotPerfect()
+    void theFirstRunOfAnExampleIsNamedByItsChanges()
     {
-        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Packet loss"), Qt::Key_Right);
-        m_rig->choose("Race against", "Local only");
+        lab().load(
+            *bundledScenario("lab-factories")
+                 ->with(
+                     {"clock=simulated", "stop.seconds=0.5",
+                      R"(sites={"C": {"latency_ms": 60, "bandwidth_mbps": 5, "packet_loss": 0.01, "dropouts": 0.1}})"}));
         m_rig->runToTheEnd();
-        const QString shared = m_rig->text().split(u'\n').filter("The same in").value(0);
-        QVERIFY2(shared.contains("packet loss"), qPrintable(shared));
-        QVERIFY2(!shared.contains("unlimited"), qPrintable(shared));
+        QCOMPARE(rows().names(),
+                 QStringList({"Local only · Simulated", "GoSGD · Factory C: Mobile, dropouts 10 % · Simulated"}));
+    }
+
+    void aChangeDuringTheRunIsInItsNameButARandomFaultIsNot()
+    {
+        m_rig->load({R"(workers.names=["Ann", "Bo", "Cy"])", "network.dropouts=0.5", "network.dropout_s=0.2"});
+        const LabRunPtr run = startSlowly();
+        Intervention change{.kind = InterventionKind::site,
+                            .forS = {},
+                            .workers = {},
+                            .groups = {},
+                            .latencyMs = 20.0,
+                            .jitterMs = {},
+                            .bandwidthMbps = {},
+                            .packetLoss = {},
+                            .loss = {},
+                            .site = "Cy"};
+        lab().control().post(change);
+        change.latencyMs.reset();
+        change.pc = PcKind::slow;
+        lab().control().post(change);
+        QTRY_COMPARE_WITH_TIMEOUT(run->manualChanges(), 2, kPatienceMs);
+        hurryToTheEnd();
+        QVERIFY(std::ranges::any_of(
+            run->events(), [](const Event& event) { return event.intervention && event.intervention->isRandom; }));
+        const QString name = rows().names().front();
+        QVERIFY2(name.contains(QRegularExpression(R"(^GoSGD · dropouts 50 % · Cy: 20 ms, slow PC from [\d.]+ s$)")),
+                 qPrintable(name));
+        QCOMPARE(RunTexts::marks(*run).size(), std::size_t{1});
+        m_rig->restart();
+        QCOMPARE(rows().names().front(), name);
     }
 
     void aSettingWithoutEffectNamesNoRun()
     {
         m_rig->choose("Race against", "Local only");
         m_rig->runToTheEnd();
-        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Gossip probability"), Qt::Key_End);
-        QTest::keyClick(&user::control<QSlider>(*m_rig->page, "Latency"), Qt::Key_Right);
+        m_rig->load({"protocol.probability=1", "network.latency_ms=3", R"(sites={"1": {"dropouts": 0.1}})"});
+        m_rig->choose("Race against", "Local only");
         m_rig->runToTheEnd();
-        const QStringList names = m_rig->curveNames("Accuracy");
-        QCOMPARE(names.size(), 3);
-        QCOMPARE(names[1], "#2: Local only");
-        QVERIFY2(names[2].contains("p = 100 %"), qPrintable(names[2]));
-        QCOMPARE(rows().cell(1, "Gossip probability"), QString());
+        QCOMPARE(
+            m_rig->curveNames("Accuracy"),
+            QStringList({"#1: GoSGD", "#2: Local only", "#3: GoSGD · 3 ms · Worker 1: dropouts 10 % · p = 100 %"}));
+    }
+
+    void aStartDrawsItselfItsRivalTheRunBeforeAndWhatTheUserHasChecked()
+    {
+        m_rig->choose("Race against", "Local only");
+        runWith({2, 3});
+        QCOMPARE(drawnNumbers(), QList<int>({1, 3, 4}));
+        m_rig->restart();
+        m_rig->choose("Race against", "Local only");
+        runWith({4});
+        QCOMPARE(drawnNumbers(), QList<int>({3, 5, 6}));
+        rows().toggleCheck(rows().count() - 1);
+        m_rig->restart();
+        m_rig->choose("Race against", "Local only");
+        runWith({5, 6});
+        QCOMPARE(drawnNumbers(), QList<int>({1, 7, 9, 10}));
+    }
+
+    void aDivergedRunSaysSoAndLeavesTheAxesAlone()
+    {
+        m_rig->load({"model.id=mlp"});
+        m_rig->runToTheEnd();
+        const double lossTop = m_rig->chart("Training loss").axes().y.high;
+        const double divergenceTop = m_rig->chart("Parameter divergence").axes().y.high;
+        m_rig->load({"model.id=mlp", "training.learning_rate=100"});
+        QVERIFY(m_rig->runToTheEnd()->hasDiverged());
+        QCOMPARE(m_rig->chart("Training loss").axes().y.high, lossTop);
+        QCOMPARE(m_rig->chart("Parameter divergence").axes().y.high, divergenceTop);
+        m_rig->restart();
+        QCOMPARE(rows().cell(0, "Accuracy"), "diverged");
+        QVERIFY(!rows().cell(0, "Run").contains("unfinished"));
     }
 
     void aNewRunIsSortedByItsResultWhenItEnds()
     {
-        runWith({2, 4});
-        const int traffic = int(rows().titles().indexOf("Traffic"));  // Another title begins with that word.
-        rows().view().sortByColumn(traffic, Qt::AscendingOrder);
-        Q_EMIT rows().view().horizontalHeader()->sectionClicked(traffic);
-        QCOMPARE(rows().cells("Workers"), QStringList({"2", "4"}));
-        runWith({12});
-        QCOMPARE(rows().cells("Workers"), QStringList({"2", "4", "12"}));
+        m_rig->load({"evaluation.goal=0"});
+        runWith({4, 2});
+        rows().clickTitle("Traffic");
+        QCOMPARE(rows().names(), QStringList({"GoSGD · 2 workers", "GoSGD"}));
+        runWith({32, 3});
+        QCOMPARE(rows().names(),
+                 QStringList({"GoSGD · 2 workers", "GoSGD · 3 workers", "GoSGD", "GoSGD · 32 workers"}));
+        rows().click(3);
+        QCOMPARE(lab().history().selected()->scenario.workers.count, 32);
+    }
+
+    void aMessageBelowThePageDoesNotMoveTheList()
+    {
+        QWidget window;
+        auto* column = new QVBoxLayout(&window);
+        auto* bar = new MessageBar;
+        auto* page = new LabPage(lab());
+        column->addWidget(page, 1);
+        column->addWidget(bar);
+        window.resize(1366, 900);
+        window.show();
+        processPendingEvents();
+        const auto& button = user::control<QAbstractButton>(*page, "Export…");
+        const QPoint place = button.mapTo(&window, QPoint());
+        const int height = page->height();
+        bar->showNotice("Saved.");
+        processPendingEvents();
+        QVERIFY(page->height() < height);
+        QCOMPARE(button.mapTo(&window, QPoint()), place);
     }
 
     void aRunThatMeasuresSomethingElseHasNoAccuracy()
@@ -146,18 +237,6 @@ private Q_SLOTS:
         }
         QVERIFY(rows().cell(0, "Accuracy").endsWith(u'%'));
         QCOMPARE(rows().cells("Accuracy").mid(1), QStringList({"", ""}));
-    }
-
-    void aColumnSortsByItsNumbersAndStaysSorted()
-    {
-        runWith({8, 32, 2});
-        rows().clickTitle("Workers");
-        QCOMPARE(rows().cells("Workers"), QStringList({"2", "8", "32"}));
-        m_rig->choose("Protocol", "Local only");  // Its column comes before the sorted one.
-        runWith({10});
-        QCOMPARE(rows().cells("Workers"), QStringList({"2", "8", "10", "32"}));
-        rows().click(3);
-        QCOMPARE(lab().history().selected()->scenario.workers.count, 32);
     }
 
     void aRenamedRunLendsItsNameToItsCurve()
@@ -171,8 +250,8 @@ private Q_SLOTS:
         auto* editor = rows().view().findChild<QLineEdit*>();
         QTest::keyClicks(editor, "Base line");
         QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(rows().cell(1, "Run"), "#1: Base line", kPatienceMs);
-        QCOMPARE(m_rig->curveNames("Accuracy").front(), "#1: Base line");
+        QTRY_COMPARE_WITH_TIMEOUT(rows().cell(1, "Run"), "#1: GoSGD · Base line", kPatienceMs);
+        QCOMPARE(m_rig->curveNames("Accuracy").front(), "#1: GoSGD · Base line");
         processPendingEvents();
         QCOMPARE(m_rig->next().workers.count, 3);  // Return in the list itself would have restored the settings.
     }
@@ -203,17 +282,22 @@ private Q_SLOTS:
         QCOMPARE(m_rig->next().protocol.script, first);
     }
 
-    void theOldestCurveMakesRoomWhenTheColorsRunOut()
+    void manyCheckedRunsKeepTheirHueAndAreAllExported()
     {
-        for (std::size_t i = 0; i <= kRunColors.size(); ++i) {
+        for (int i = 0; i <= kMaxDrawnRuns; ++i) {
             m_rig->runToTheEnd();
         }
-        std::set<report::ColorRole> colors;
+        rows().checkAll();
+        std::set<report::Color> colors;
         for (const LabRunPtr& run : lab().drawnRuns()) {
+            QCOMPARE(run->color.role, report::ColorRole::gossip);
             QVERIFY(colors.insert(run->color).second);
         }
-        QCOMPARE(colors.size(), kRunColors.size());
-        QCOMPARE(rows().nameData(rows().count() - 1, Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
+        QCOMPARE(int(colors.size()), kMaxDrawnRuns);
+        QVERIFY(!drawnNumbers().contains(1));
+        QCOMPARE(courseOf(exportWith("Export CSV"), 1, "name"), QStringList("GoSGD"));
+        rows().click(kMaxDrawnRuns);
+        QVERIFY(drawnNumbers().contains(1));
     }
 
     void aRivalIsListedAgainOnlyIfItMeetsSomethingNew()
@@ -230,11 +314,12 @@ private Q_SLOTS:
         user::click(*m_rig->page, "Crash");
         QTRY_COMPARE_WITH_TIMEOUT(rows().count(), 5, kPatienceMs);
         hurryToTheEnd();
-        QCOMPARE(rows().cells("Protocol"), QStringList({"Local only", "GoSGD", "GoSGD", "Local only", "GoSGD"}));
-        QVERIFY(rows().cell(0, "Faults") != rows().cell(3, "Faults"));
-        const QStringList faults = rows().cells("Faults");
+        const QStringList names = rows().names();
+        QVERIFY2(names[0].contains(QRegularExpression("^Local only · .* down$")), qPrintable(names[0]));
+        QCOMPARE(names[3], "Local only");
+        QCOMPARE(drawnNumbers(), QList<int>({3, 4, 5}));
         m_rig->restart();
-        QCOMPARE(rows().cells("Faults"), faults);
+        QCOMPARE(rows().names(), names);
     }
 
     void aStoppedRepeatDoesNotDisplaceAFinishedRival()
@@ -306,16 +391,32 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(moved->latest().status.probability, 1.0, kPatienceMs);
         hurryToTheEnd();
         rows().toggleCheck(1);
+        rows().toggleCheck(2);
 
         const QList<test::CsvRow> table = exportWith("Export CSV");
         QCOMPARE(courseOf(table, 1, "workers.count"), QStringList("2"));
-        QCOMPARE(courseOf(table, 1, "name"), QStringList("2 workers"));
+        QCOMPARE(courseOf(table, 1, "name"), QStringList("GoSGD"));
         QCOMPARE(courseOf(table, 2, "workers.count"), QStringList());
         QCOMPARE(courseOf(table, 3, "workers.count"), QStringList("8"));
         QCOMPARE(courseOf(table, 1, "gossip_probability"), QStringList("0.5"));
         QCOMPARE(courseOf(table, 3, "gossip_probability"), QStringList({"0.5", "1"}));
         QVERIFY(!table.front().contains("protocol.id"));
         QCOMPARE(table.back()["bytes_sent"].toULongLong(), moved->totals().bytesSent);
+    }
+
+    void theTableTellsRunsApartByTheirSites()
+    {
+        m_rig->load({"network.latency_ms=2"});
+        m_rig->runToTheEnd();
+        m_rig->load({"network.latency_ms=2", R"(sites={"1": {"latency_ms": 60, "dropouts": 0.1, "pc": "slow"}})"});
+        m_rig->runToTheEnd();
+        const QList<test::CsvRow> table = exportWith("Export CSV");
+        for (const auto& [column, first, second] : {std::tuple("sites.1.latency_ms", "2", "60"),
+                                                    {"sites.1.dropouts", "0", "0.1"},
+                                                    {"sites.1.pc", "always-on", "slow"}}) {
+            QCOMPARE(courseOf(table, 1, column), QStringList(first));
+            QCOMPARE(courseOf(table, 2, column), QStringList(second));
+        }
     }
 
     void theWorkersOwnCurvesCanBeExported()
@@ -353,9 +454,9 @@ private Q_SLOTS:
                      "training.momentum=0.5", "network.latency_ms=3", "seed=2"});
         m_rig->runToTheEnd();
         const QTableView& view = m_rig->rows().view();
-        const int column = int(m_rig->rows().titles().indexOf("Accuracy"));
-        QVERIFY(m_rig->rows().titles().contains("Momentum"));
-        QVERIFY(view.columnViewportPosition(column) + view.columnWidth(column) <= view.viewport()->width());
+        const int last = int(rows().titles().size()) - 1;
+        QVERIFY(rows().cell(0, "Run").contains("Momentum"));
+        QVERIFY(view.columnViewportPosition(last) + view.columnWidth(last) <= view.viewport()->width());
     }
 };
 

@@ -57,20 +57,21 @@ private Q_SLOTS:
 
     void theListOfRunsOpensWhole()
     {
-        using enum report::ColorRole;
         const RunRows rows = m_rig->rows();
         rows.click(0);
         LabRig::settle();
         QCOMPARE(rows.cells("Run"),
-                 QStringList({"#6", "#5", "#4: alone", "#3: first race", "#2", "#1: baseline, \"1e5\""}));
-        QCOMPARE(rows.cells("Protocol"),
-                 QStringList({"Your rule, version 1", "GoSGD", "Local only", "GoSGD", "GoSGD", "GoSGD"}));
-        QCOMPARE(rows.cells("Workers"), QStringList({"4", "4", "4", "4", "4", "3"}));
+                 QStringList({"#6: Your rule, version 1 · 4 workers", "#5: GoSGD · 4 workers", "#4: Local only · alone",
+                              "#3: GoSGD · first race", "#2: GoSGD · 4 workers", "#1: GoSGD · baseline, \"1e5\""}));
         QCOMPARE(rows.cells("Accuracy").replaceInStrings(QRegularExpression(".%"), ""),
                  QStringList({"86.0", "86.0", "85.2", "86.0", "86.0", "86.1"}));
-        const std::array colors = {primary, allReduce, allReduce, series1, series2, series3};
+        std::set<report::Color> colors;
         for (const LabRunPtr& run : m_rig->lab().history().runs()) {
-            QVERIFY(run->color == colors.at(std::size_t(run->number - 1)));
+            QCOMPARE(run->scenario.workers.count, run->number == 1 ? 3 : 4);
+            QCOMPARE(run->color.role, report::colorRoleOf(run->scenario.protocol.id));
+            if (run->isChecked) {
+                QVERIFY(colors.insert(run->color).second);
+            }
             QCOMPARE(run->isChecked, run->number != 2);
         }
         QCOMPARE(m_rig->curveNames("Accuracy").size(), 5);

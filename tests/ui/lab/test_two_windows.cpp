@@ -68,7 +68,7 @@ private Q_SLOTS:
         m_rig->runToTheEnd();
         renameRow(secondWindow()->lab, 0, "baseline");
         m_rig->rows().toggleCheck(0);
-        QCOMPARE(namesAfterRestart(), QStringList("#1: baseline"));
+        QCOMPARE(namesAfterRestart(), QStringList("#1: GoSGD · baseline"));
         QVERIFY(!m_rig->lab().history().runs().front()->isChecked);
     }
 
@@ -80,7 +80,7 @@ private Q_SLOTS:
             other->lab.history().setChecked(other->lab.history().runs(), false);
         }
         renameRow(m_rig->lab(), 0, "baseline");
-        QCOMPARE(namesAfterRestart(), QStringList("#1: baseline"));
+        QCOMPARE(namesAfterRestart(), QStringList("#1: GoSGD · baseline"));
         QVERIFY(!m_rig->lab().history().runs().front()->isChecked);
     }
 
@@ -90,7 +90,7 @@ private Q_SLOTS:
         m_rig->runToTheEnd();
         renameRow(secondWindow()->lab, 1, "alone");
         m_rig->runToTheEnd();
-        QCOMPARE(namesAfterRestart(), QStringList({"#3", "#2: alone", "#1"}));
+        QCOMPARE(namesAfterRestart(), QStringList({"#3: GoSGD", "#2: Local only · alone", "#1: GoSGD"}));
     }
 
     void aNameHoldsForTheRivalThatTheOtherWindowHasRepeated()
@@ -99,7 +99,7 @@ private Q_SLOTS:
         m_rig->runToTheEnd();
         runToTheEnd(secondWindow()->lab);
         renameRow(m_rig->lab(), 1, "alone");
-        QCOMPARE(namesAfterRestart(), QStringList({"#3", "#2: alone", "#1"}));
+        QCOMPARE(namesAfterRestart(), QStringList({"#3: GoSGD", "#2: Local only · alone", "#1: GoSGD"}));
     }
 
     void openingTheOtherWindowsRunKeepsItsRow()
@@ -113,7 +113,7 @@ private Q_SLOTS:
         }
         m_rig->lab().openFolder(folder);
         m_rig->waitForEnd();
-        QCOMPARE(namesAfterRestart(), QStringList("#1: baseline"));
+        QCOMPARE(namesAfterRestart(), QStringList("#1: GoSGD · baseline"));
         QVERIFY(m_rig->lab().history().runs().front()->ownsFolder);
     }
 
@@ -132,7 +132,8 @@ private Q_SLOTS:
         m_rig->load({"name=again"});
         m_rig->choose("Race against", "Local only");
         m_rig->runToTheEnd();
-        QCOMPARE(namesAfterRestart(), QStringList({"#4", "#3", "#2: five", "#1"}));
+        QCOMPARE(namesAfterRestart(),
+                 QStringList({"#4: Local only · again", "#3: GoSGD · again", "#2: GoSGD · five", "#1: GoSGD"}));
     }
 
     void aDraftThatTheOtherWindowReplacesBecomesAVersion()

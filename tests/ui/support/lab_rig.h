@@ -11,6 +11,7 @@
 #include "ui/lab/lab_page.h"
 #include "ui/shell/window_sessions.h"
 
+#include <QAction>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QSpinBox>
@@ -130,6 +131,16 @@ public:
 
     [[nodiscard]] LabSession& lab() const { return sessions->lab; }
     [[nodiscard]] const Scenario& next() const { return lab().settings().scenario(); }
+    /// Returns the entry of one of the page's menus whose text begins with \p beginning.
+    [[nodiscard]] QAction& menuEntry(const QString& beginning) const
+    {
+        for (QAction* action : page->findChildren<QAction*>()) {
+            if (action->text().startsWith(beginning)) {
+                return *action;
+            }
+        }
+        qFatal("No menu offers \"%s\".", qPrintable(beginning));
+    }
     [[nodiscard]] RunRows rows() const { return RunRows(*page); }
     [[nodiscard]] TimeChart& chart(const QString& name) const { return user::control<TimeChart>(*page, name); }
     /// Returns the names of the curves of a chart that begin with \p prefix, sorted.

@@ -4,6 +4,7 @@
 #include "tests/ui/support/user.h"
 
 #include <QHeaderView>
+#include <QRegularExpression>
 #include <QTableView>
 
 namespace gossip::ui {
@@ -37,6 +38,12 @@ public:
         }
         return found;
     }
+    /// Returns the cells of the first column without their numbers.
+    [[nodiscard]] QStringList names() const
+    {
+        return cells(QStringLiteral("Run"))
+            .replaceInStrings(QRegularExpression(QStringLiteral(R"(^#\d+: )")), QString());
+    }
     [[nodiscard]] QVariant nameData(int row, Qt::ItemDataRole role) const
     {
         return m_view.model()->index(row, 0).data(role);
@@ -51,6 +58,12 @@ public:
     void toggleCheck(int row) const
     {
         click(row);
+        QTest::keyClick(&m_view, Qt::Key_Space);
+    }
+    /// Checks every run, with Ctrl+A and Space. At least one must be unchecked.
+    void checkAll() const
+    {
+        m_view.selectAll();
         QTest::keyClick(&m_view, Qt::Key_Space);
     }
     void clickTitle(const QString& title) const

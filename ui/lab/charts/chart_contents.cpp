@@ -5,7 +5,6 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/lab_session.h"
-#include "ui/lab/session/run_colors.h"
 #include "ui/plot_layout/axis_steps.h"
 
 #include <algorithm>
@@ -28,14 +27,14 @@ constexpr double kSmallChartCurveWidth = 1.25;
 constexpr double kMinorCurveWidth = 0.8;
 constexpr double kHairlineWidth = 0.5;
 
-/// Returns a solid line without points, as a style for ChartContents::addCurve().
-report::Line solidCurveStyle(report::ColorRole color, double width, const QString& name = {})
+/// Returns a line without points, as a style for ChartContents::addCurve(). It is solid unless its shade repeats.
+report::Line plainCurveStyle(report::Color color, double width, const QString& name = {})
 {
     const LocalizedText text = name.isEmpty() ? LocalizedText() : literalText(name);
-    return {.name = text, .colorRole = color, .points = {}, .width = width};
+    return {.name = text, .colorRole = color, .points = {}, .dashes = report::dashesOf(color), .width = width};
 }
 
-report::Line dashedCurveStyle(report::ColorRole color, const QString& name)
+report::Line dashedCurveStyle(report::Color color, const QString& name)
 {
     return {.name = literalText(name), .colorRole = color, .points = {}, .dashes = {3, 1.5}, .width = kMinorCurveWidth};
 }
@@ -74,8 +73,10 @@ report::Axis trafficAxis(const std::vector<LabRunPtr>& runs)
     double most = 1.0;
     for (const LabRunPtr& run : runs) {
         const double total = double(run->upload().bytes) + run->curves().traffic.valueAt(HUGE_VAL);
-        first = std::min(first, firstTraffic(*run));
-        least = std::min(least, total);
+        if (!run->hasDiverged()) {  // It has ended early, and not been frugal.
+            first = std::min(first, firstTraffic(*run));
+            least = std::min(least, total);
+        }
         most = std::max(most, total);
     }
     report::Axis axis{.isBytes = true, .maximum = ChartContents::axisEndAfter(most)};
@@ -113,7 +114,7 @@ ChartContents::ChartContents(const LabSession& lab, const ChartView& view)
       m_view(view),
       m_selected(lab.history().selected()),
       m_drawn(lab.drawnRuns()),
-      m_comparison(m_drawn)
+      m_comparison(lab.history().runs())
 {
     m_view.showsEachWorker = view.showsEachWorker && m_selected;
     if (m_view.showsEachWorker) {
@@ -233,7 +234,7 @@ void ChartContents::add(report::LineFigure& figure, const LabRun& run, const Ser
 
 QString ChartContents::nameOf(const LabRun& run) const
 {
-    return RunTexts::numbered(run, m_comparison.label(run));
+    return RunTexts::numbered(run, RunTexts::withVersion(m_comparison.label(run), run.totals().version));
 }
 
 /// The selected run and its rival are drawn bolder than the others. In a lesson, those have the dashes of their steps.
@@ -241,9 +242,9 @@ report::Line ChartContents::styleOf(const LabRunPtr& run, double frontWidth) con
 {
     const bool isInFront = m_selected && (run == m_selected || run == m_selected->opponent.lock());
     if (isInFront) {
-        return solidCurveStyle(run->color, frontWidth, nameOf(*run));
+        return plainCurveStyle(run->color, frontWidth, nameOf(*run));
     }
-    report::Line style = solidCurveStyle(run->color, kMinorCurveWidth);
+    report::Line style = plainCurveStyle(run->color, kMinorCurveWidth);
     if (m_lab.lesson().isActive()) {
         style = report::lessonStepLine(std::size_t(run->number - 1), run->color);
     }
@@ -283,8 +284,29 @@ void ChartContents::addRuns(report::LineFigure& figure, const CurveSelector& cur
     }
 }
 
+/// Lets the curves of diverged runs leave the chart, where they would flatten the others.
+void ChartContents::fitAxisToSoundRuns(report::LineFigure& figure, const CurveSelector& curve) const
+{
+    if (std::ranges::none_of(m_drawn, &LabRun::hasDiverged)) {
+        return;
+    }
+    report::LineFigure sound = m_common;
+    sound.y = figure.y;
+    for (const LabRunPtr& run : m_drawn) {
+        if (!run->hasDiverged()) {
+            add(sound, *run, curve(run->curves()), styleOf(run, kSmallChartCurveWidth));
+        }
+    }
+    if (!sound.lines.empty()) {
+        Axes fitted;
+        fitted.fit(sound);
+        figure.y.minimum = fitted.y.low;
+        figure.y.maximum = fitted.y.high;
+    }
+}
+
 /// Adds the picked worker of the selected run and, if each worker is to be shown, all others behind it. Those get
-/// colors and names of their own as long as there are enough colors.
+/// shades and names of their own as long as there are enough.
 void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) const
 {
     if (!isSelectedRunDrawn()) {
@@ -297,14 +319,14 @@ void ChartContents::addWorkers(report::LineFigure& figure, WorkerCurve curve) co
         if (!m_view.showsEachWorker || worker == picked) {
             continue;
         }
-        report::Line style = solidCurveStyle(m_selected->color, kHairlineWidth);
-        if (workers.size() <= kRunColors.size()) {
-            style = solidCurveStyle(kRunColors[std::size_t(worker)], kMinorCurveWidth, titleOf(worker));
+        report::Line style = plainCurveStyle(m_selected->color, kHairlineWidth);
+        if (std::ssize(workers) <= report::kLineStyles) {
+            style = plainCurveStyle({m_selected->color.role, worker}, kMinorCurveWidth, titleOf(worker));
         }
         add(figure, *m_selected, curves.*curve, style);
     }
     if (picked && workers.contains(*picked)) {
-        const report::Line style = solidCurveStyle(report::ColorRole::ink, kSmallChartCurveWidth, titleOf(*picked));
+        const report::Line style = plainCurveStyle(report::ColorRole::ink, kSmallChartCurveWidth, titleOf(*picked));
         add(figure, *m_selected, workers.at(*picked).*curve, style);
     }
 }
@@ -373,7 +395,7 @@ report::LineFigure ChartContents::scores() const
         const bool hasServer = m_selected->latest().status.server.has_value();
         const QString name = hasServer ? tr("server’s model") : tr("averaged model");
         add(figure, *m_selected, m_selected->curves().averagedScore,
-            solidCurveStyle(m_selected->color, kHairlineWidth, name));
+            plainCurveStyle(m_selected->color, kHairlineWidth, name));
     }
     addRuns(figure, &LabCurves::score, kMainCurveWidth);
     if (isSelectedRunDrawn() && !m_view.showsEachWorker && m_selected->curves().score.newest()) {
@@ -398,7 +420,7 @@ report::LineFigure ChartContents::values() const
                 name = nameOf(*run);
                 needsName = false;
             }
-            add(figure, *run, curves.value, solidCurveStyle(run->color, kHairlineWidth, name));
+            add(figure, *run, curves.value, plainCurveStyle(run->color, kHairlineWidth, name));
         }
     }
     addWorkers(figure, &WorkerCurves::value);
@@ -416,6 +438,7 @@ report::LineFigure ChartContents::losses() const
     if (showsDetails()) {
         add(figure, *m_selected, m_selected->curves().testLoss, dashedCurveStyle(m_selected->color, tr("test loss")));
     }
+    fitAxisToSoundRuns(figure, &LabCurves::trainLoss);
     addRuns(figure, &LabCurves::trainLoss, kSmallChartCurveWidth);
     addWorkers(figure, &WorkerCurves::trainLoss);
     return figure;
@@ -429,9 +452,10 @@ report::LineFigure ChartContents::messages(std::uint64_t budget) const
     if (m_selected) {
         const SeriesBuffer& curve = m_selected->curves().messages;
         const double sent = curve.newest().value_or(QPointF()).y();
-        const report::ColorRole color = sent > double(budget) ? report::ColorRole::failed : m_selected->color;
+        const report::Color color =
+            sent > double(budget) ? report::Color(report::ColorRole::failed) : m_selected->color;
         add(figure, *m_selected, curve,
-            solidCurveStyle(color, kMainCurveWidth, tr("sent: %1").arg(fixedText(sent, 0))));
+            plainCurveStyle(color, kMainCurveWidth, tr("sent: %1").arg(fixedText(sent, 0))));
     }
     return figure;
 }
@@ -440,6 +464,7 @@ report::LineFigure ChartContents::divergences() const
 {
     report::LineFigure figure = m_common;
     figure.y.scale = report::Axis::Scale::logarithmic;
+    fitAxisToSoundRuns(figure, &LabCurves::divergence);
     addRuns(figure, &LabCurves::divergence, kSmallChartCurveWidth);
     addWorkers(figure, &WorkerCurves::distance);
     // Two workers can have the same model but for rounding errors, which would flatten all curves. Averaging is about

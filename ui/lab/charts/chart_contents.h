@@ -63,6 +63,7 @@ private:
     [[nodiscard]] bool showsAveragedModel() const;
     void add(report::LineFigure& figure, const LabRun& run, const SeriesBuffer& curve, const report::Line& style) const;
     void addRuns(report::LineFigure& figure, const CurveSelector& curve, double frontWidth) const;
+    void fitAxisToSoundRuns(report::LineFigure& figure, const CurveSelector& curve) const;
     void addWorkers(report::LineFigure& figure, WorkerCurve curve) const;
     void addLatestModels(report::LineFigure& figure) const;
     void addWorkerRange(report::LineFigure& figure) const;
@@ -71,7 +72,7 @@ private:
     ChartView m_view;
     LabRunPtr m_selected;
     std::vector<LabRunPtr> m_drawn;  ///< The selected run, if it is among them, is last.
-    RunComparison m_comparison;      ///< Of the checked runs.
+    RunComparison m_comparison;      ///< Of all runs, so that the curves have the names of the list.
     report::LineFigure m_common;     ///< The horizontal axis and the faults.
 };
 

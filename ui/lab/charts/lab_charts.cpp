@@ -24,7 +24,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kCurveLabelWidth = 136;
+constexpr int kCurveLabelWidth = 176;
 constexpr int kNarrowCurveLabelWidth = 90;
 constexpr Px kMinWidthForTwoCharts(460);
 constexpr Px kMinWidthForToolsBesideTitle(600);
@@ -36,7 +36,7 @@ QString mutedHtml(const QString& text)
 
 QString runColorName(const LabRunPtr& run)
 {
-    return curveColor(run ? run->color : report::ColorRole::primary).name();
+    return curveColor(run ? run->color : report::Color(report::ColorRole::primary)).name();
 }
 
 QString titleHtml(const TimeChart& chart, std::optional<double> value, const LabRunPtr& run)

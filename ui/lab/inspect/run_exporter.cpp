@@ -73,14 +73,15 @@ ExportResult exportTables(const std::vector<ExportedRun>& runs, ExportedCurves c
     return notes;
 }
 
-ExportTask makeTablesTask(const std::vector<LabRunPtr>& runs, ExportedCurves curves, const std::string& path)
+ExportTask makeTablesTask(const std::vector<LabRunPtr>& runs, const RunComparison& names, ExportedCurves curves,
+                          const std::string& path)
 {
-    const RunComparison comparison(runs);
     std::vector<ExportedRun> exported;
     for (const LabRunPtr& run : runs) {
+        const QString name = run->name.isEmpty() ? names.label(*run) : run->name;
         exported.push_back({.folder = run->folder.toStdString(),
                             .number = run->number,
-                            .name = comparison.label(*run).toStdString(),
+                            .name = RunTexts::withVersion(name, run->totals().version).toStdString(),
                             .scenario = run->scenario,
                             .settings = run->settings()});
         // The table of the events has the details, which would otherwise fill every row.
@@ -104,7 +105,7 @@ ExportTask makeReportTask(const std::string& folder, const std::string& path)
 
 RunExporter::RunExporter(QWidget* window) : QObject(window), m_window(window) {}
 
-void RunExporter::exportAs(Kind kind, const std::vector<LabRunPtr>& runs)
+void RunExporter::exportAs(Kind kind, const std::vector<LabRunPtr>& runs, const RunComparison& names)
 {
     if (kind == Kind::model) {
         exportModel(runs.front());
@@ -119,7 +120,7 @@ void RunExporter::exportAs(Kind kind, const std::vector<LabRunPtr>& runs)
         return;
     }
     const ExportedCurves curves = kind == Kind::csv ? ExportedCurves::runs : ExportedCurves::workers;
-    start(makeTablesTask(runs, curves, path.toStdString()), path, runs);
+    start(makeTablesTask(runs, names, curves, path.toStdString()), path, runs);
 }
 
 void RunExporter::exportModel(const LabRunPtr& run)

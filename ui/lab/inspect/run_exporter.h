@@ -18,6 +18,7 @@ class QWidget;
 namespace gossip::ui {
 
 class LabRun;
+class RunComparison;
 
 /// Saves the model or the report of a run, or the curves of several, to a file that the user chooses. The runs may be
 /// in progress.
@@ -33,7 +34,8 @@ public:
 
     /// Asks for a file, whose extension selects the format, and writes it. Emits nothing if the user cancels.
     /// \param runs  At least one. A model or a report is that of the first.
-    void exportAs(Kind kind, const std::vector<std::shared_ptr<const LabRun>>& runs);
+    /// \param names  Names the runs in a table.
+    void exportAs(Kind kind, const std::vector<std::shared_ptr<const LabRun>>& runs, const RunComparison& names);
 
 Q_SIGNALS:
     /// \param warnings  What the user should know about the file, for example that the model is partial.

@@ -22,8 +22,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kRunRowHeight(23);
-constexpr Px kRunColumnGap(10);
-constexpr Px kMaxRunColumnWidth(240);
+constexpr Px kRunColumnGap(14);
 
 }  // namespace
 
@@ -44,7 +43,7 @@ RunList::RunList(LabSession& lab, QWidget* parent)
     setTabKeyNavigation(false);
     setEditTriggers(NoEditTriggers);
     setSelectionBehavior(SelectRows);
-    setHorizontalScrollMode(ScrollPerPixel);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     verticalHeader()->hide();
     verticalHeader()->setMinimumSectionSize(0);
@@ -61,7 +60,8 @@ RunList::RunList(LabSession& lab, QWidget* parent)
             Qt::QueuedConnection);
     connect(m_sorted, &QAbstractItemModel::modelReset, this, [this] {
         restoreSort();
-        for (int column = 0; column < m_table->columnCount(); ++column) {
+        horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
+        for (int column = 1; column < m_table->columnCount(); ++column) {
             setColumnWidth(column, 1);  // Its width was that of another column, and fitColumns() may not shrink it.
         }
     });
@@ -71,6 +71,7 @@ RunList::RunList(LabSession& lab, QWidget* parent)
         if (!m_isRefreshing && !highlighted.empty() && !keepsSelectedRun) {
             m_lab.history().select(highlighted.front());
         }
+        refreshRemoveAction();
     });
 }
 
@@ -81,11 +82,12 @@ void RunList::addActions()
         action->setShortcutContext(Qt::WidgetShortcut);
         // The connection is queued because a dialog must not open before the menu has closed.
         connect(action, &QAction::triggered, this, slot, Qt::QueuedConnection);
+        return action;
     };
     add(tr("Restore the settings"), Qt::Key_Return, &RunList::restoreSettings);
     add(tr("Draw only these"), {}, &RunList::drawOnlyHighlighted);
     add(tr("Rename"), Qt::Key_F2, &RunList::renameRun);
-    add(tr("Remove…"), QKeySequence::Delete, &RunList::askToRemove);
+    m_remove = add(tr("Remove…"), QKeySequence::Delete, &RunList::askToRemove);
     setContextMenuPolicy(Qt::ActionsContextMenu);
 }
 
@@ -120,20 +122,29 @@ void RunList::refresh()
         m_sorted->sort(m_sorted->sortColumn(), m_sorted->sortOrder());
     }
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
-    horizontalHeader()->setMaximumSectionSize(kMaxRunColumnWidth.rounded());
     setMinimumHeight(horizontalHeader()->sizeHint().height() + 2 * kRunRowHeight.rounded());
     fitColumns();
     followSelection();
+    refreshRemoveAction();
     viewport()->update();
 }
 
-/// A column never shrinks during a run or a renaming, so that the table stands still.
+void RunList::refreshRemoveAction()
+{
+    const std::vector<LabRunPtr> runs = removableRuns();
+    const std::uint64_t bytes = m_lab.history().diskBytes(runs);
+    m_remove->setEnabled(!runs.empty());
+    m_remove->setText(bytes > 0 ? tr("Remove… (%1 on disk)").arg(byteCountText(bytes)) : tr("Remove…"));
+}
+
+/// The results get the room that they need, and the names the rest. A column of results never shrinks during a run or a
+/// renaming, so that the table stands still.
 void RunList::fitColumns()
 {
     QHeaderView& header = *horizontalHeader();
     // The sort indicator stands above its title, but the header would leave room for one beside every title.
     header.setSortIndicatorShown(false);
-    for (int column = 0; column < header.count(); ++column) {
+    for (int column = 1; column < header.count(); ++column) {
         const int needed =
             std::max(header.sectionSizeHint(column), sizeHintForColumn(column)) + kRunColumnGap.rounded();
         const bool mayShrink = !m_lab.control().isInProgress() && state() != EditingState;
@@ -176,7 +187,6 @@ void RunList::restoreSettings()
 
 void RunList::renameRun()
 {
-    setColumnWidth(0, kMaxRunColumnWidth.rounded());
     edit(currentIndex().siblingAtColumn(0));
 }
 
@@ -191,7 +201,7 @@ void RunList::drawOnlyHighlighted()
 {
     const std::vector<LabRunPtr> runs = highlightedRuns();
     if (!runs.empty()) {
-        m_lab.history().setChecked(m_lab.drawnRuns(), false);
+        m_lab.history().setChecked(m_lab.checkedRuns(), false);
         m_lab.history().setChecked(runs, true);
     }
 }

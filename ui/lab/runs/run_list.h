@@ -20,9 +20,6 @@ public:
     explicit RunList(LabSession& lab, QWidget* parent = nullptr);
 
     void refresh();
-    /// Returns the runs of the highlighted rows that have ended.
-    [[nodiscard]] std::vector<LabRunPtr> removableRuns() const;
-    void askToRemove();  ///< Removes removableRuns() if the user confirms it.
 
 Q_SIGNALS:
     void failed(const QString& message);
@@ -36,6 +33,7 @@ private:
     void addActions();
     [[nodiscard]] LabRunPtr runAt(const QModelIndex& index) const;
     [[nodiscard]] std::vector<LabRunPtr> highlightedRuns() const;
+    [[nodiscard]] std::vector<LabRunPtr> removableRuns() const;  ///< The highlighted ones that have ended.
     [[nodiscard]] bool isOnCheckBox(const QPoint& position) const;
     void fitColumns();
     void followSelection();
@@ -44,11 +42,14 @@ private:
     void renameRun();
     void toggleChecks();
     void drawOnlyHighlighted();
+    void refreshRemoveAction();
+    void askToRemove();
 
     LabSession& m_lab;
     RunTable* m_table;
     QSortFilterProxyModel* m_sorted;
-    QString m_sortTitle;  ///< Of the column that the user has sorted by. Its position changes with the settings.
+    QAction* m_remove = nullptr;
+    QString m_sortTitle;           ///< Of the column that the user has sorted by. Its position changes with the runs.
     std::size_t m_endedCount = 0;  ///< Of the runs, at the last refresh().
     bool m_isRefreshing = false;
 };

@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-class QLabel;
+class QAction;
 class QPushButton;
 
 namespace gossip::ui {
@@ -13,7 +13,7 @@ namespace gossip::ui {
 class LabSession;
 class RunList;
 
-/// The lower part of the Lab: the list of runs, one line on what they share, and the buttons that act on them.
+/// The lower part of the Lab: the list of runs, and the buttons that act on them.
 class RunPanel : public QWidget {
     Q_OBJECT
 public:
@@ -27,19 +27,17 @@ Q_SIGNALS:
     void failed(const QString& message);
 
 private:
-    [[nodiscard]] QString sharedSettings() const;
+    QAction* addExport(RunExporter::Kind kind, const QString& text, const QString& help);
     void inspect();
 
     LabSession& m_lab;
     RunList* m_list;
-    QLabel* m_shared;
-    QLabel* m_disk;
     QPushButton* m_inspect;
     QPushButton* m_luck;
-    QPushButton* m_remove;
-    QPushButton* m_exportModel;
-    QPushButton* m_exportCsv;
-    QPushButton* m_exportWorkers;
+    QPushButton* m_export;
+    QAction* m_exportCsv = nullptr;
+    QAction* m_exportWorkers = nullptr;
+    QAction* m_exportModel = nullptr;
 };
 
 }  // namespace gossip::ui

@@ -6,7 +6,6 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
-#include "ui/lab/session/run_comparison.h"
 #include "ui/lab/session/run_texts.h"
 
 #include <algorithm>
@@ -14,12 +13,6 @@
 namespace gossip::ui {
 
 namespace {
-
-bool hasVisiblyWaited(const LabRunPtr& run)
-{
-    constexpr double kRoundsToOnePercent = 0.005;
-    return run->shareWaited >= kRoundsToOnePercent;
-}
 
 bool ranAtFullSpeed(const LabRun& run)
 {
@@ -35,6 +28,9 @@ QString qualityTitle(const Scenario& scenario)
 {
     switch (qualityOf(scenario.workload)) {
     case Quality::score:
+        if (scenario.evaluation.metric == Metric::detectionRate) {
+            return RunTable::tr("Missed defects");
+        }
         return metricTitleText(scenario.evaluation.metric);
     case Quality::averagingError:
         return RunTable::tr("Distance from the true mean");
@@ -56,24 +52,6 @@ QString whyNoCostOfTarget(const LabRun& run)
     return {};
 }
 
-std::optional<double> numericSetting(const LabRun& run, const std::string& key)
-{
-    bool isNumber = false;
-    const auto found = run.settings().find(key);
-    const double number =
-        found == run.settings().end() ? 0.0 : QString::fromStdString(found->second).toDouble(&isNumber);
-    return isNumber ? std::optional(number) : std::nullopt;
-}
-
-QString rowNameOf(const LabRun& run)
-{
-    QString name = run.name;
-    if (name.isEmpty() && run.summary && run.summary->outcome != RunState::finished) {
-        name = run.summary->outcome == RunState::stopped ? RunTable::tr("stopped") : RunTable::tr("unfinished");
-    }
-    return name.isEmpty() ? QStringLiteral("#%1").arg(run.number) : RunTexts::numbered(run, name);
-}
-
 }  // namespace
 
 RunTable::RunTable(LabSession& lab, QObject* parent) : QAbstractTableModel(parent), m_lab(lab) {}
@@ -81,13 +59,11 @@ RunTable::RunTable(LabSession& lab, QObject* parent) : QAbstractTableModel(paren
 void RunTable::refresh()
 {
     m_comparable = m_lab.comparableRuns();
-    const auto nameCell = [](const LabRun& run) { return Cell{rowNameOf(run), run.number}; };
-    std::vector<Column> columns = {{.title = tr("Run"), .cell = nameCell, .isNumeric = false}};
-    std::ranges::move(settingColumns(), std::back_inserter(columns));
-    // The results stay in view, however many settings differ.
-    constexpr std::ptrdiff_t kMaxLeadingColumns = 4;
-    const std::vector<Column> results = resultColumns();
-    columns.insert(columns.begin() + std::min(std::ssize(columns), kMaxLeadingColumns), results.begin(), results.end());
+    m_drawn = m_lab.drawnRuns();
+    m_names = RunComparison(m_lab.history().runs());
+    const auto nameCell = [this](const LabRun& run) { return Cell{nameOf(run)}; };
+    std::vector<Column> columns = {{tr("Run"), nameCell}};
+    std::ranges::move(resultColumns(), std::back_inserter(columns));
     const bool hasSameShape =
         m_rows == m_lab.history().runs() && std::ranges::equal(columns, m_columns, {}, &Column::title, &Column::title);
     if (!hasSameShape) {
@@ -104,22 +80,41 @@ void RunTable::refresh()
     }
 }
 
-std::vector<RunTable::Column> RunTable::settingColumns() const
+QString RunTable::nameOf(const LabRun& run) const
 {
-    std::vector<std::string> keys = RunComparison(m_comparable).differingKeys();
-    const bool hasOtherData = m_comparable.size() < m_lab.history().runs().size();
-    if (hasOtherData && std::ranges::count(keys, kDataSetting) == 0) {
-        keys.emplace_back(kDataSetting);
+    QString name = m_names.label(run);
+    if (const QString data = RunComparison::dataName(run.scenario); !isComparable(run) && !name.contains(data)) {
+        name += QStringLiteral(" · ") + data;
     }
-    std::vector<Column> columns;
-    for (const std::string& key : keys) {
-        const auto cell = [key](const LabRun& run) {
-            return Cell{RunComparison::value(run, key), numericSetting(run, key)};
-        };
-        const auto hasNumber = [&key](const LabRunPtr& run) { return numericSetting(*run, key).has_value(); };
-        columns.push_back({RunComparison::title(key), cell, std::ranges::any_of(m_comparable, hasNumber)});
+    if (run.summary && run.summary->outcome != RunState::finished && !run.hasDiverged()) {
+        name = tr("%1 (%2)").arg(name, run.summary->outcome == RunState::stopped ? tr("stopped") : tr("unfinished"));
     }
-    return columns;
+    return RunTexts::numbered(run, name);
+}
+
+QString RunTable::toolTipOf(const LabRunPtr& run) const
+{
+    QString hint = tr("A double click restores the settings, and F2 renames the run.");
+    if (!isComparable(*run)) {
+        hint = tr("This run has other data. Select it to draw the runs that use its data.");
+    } else if (run->isChecked && std::ranges::count(m_drawn, run) == 0) {
+        hint = tr("The charts have room for %1 runs. Select this one to draw it. An export has all checked runs.")
+                   .arg(kMaxDrawnRuns);
+    }
+    // The column may cut the name short, which is the user's text.
+    return QStringLiteral("<p><b>%1</b></p><p>%2</p>").arg(nameOf(*run).toHtmlEscaped(), hint);
+}
+
+RunTable::Cell RunTable::qualityCell(const LabRun& run)
+{
+    std::optional<double> quality = run.quality();
+    if (run.scenario.workload != Workload::training) {
+        return {numberText(quality), quality};
+    }
+    if (quality && run.scenario.evaluation.metric == Metric::detectionRate) {
+        quality = 1.0 - *quality;
+    }
+    return {percentText(quality), quality};
 }
 
 /// A number of an earlier version has another meaning, so it is sorted behind today's instead of among them.
@@ -132,15 +127,11 @@ std::vector<RunTable::Column> RunTable::resultColumns() const
 {
     const QString title = qualityTitle(m_lab.shownScenario());
     const auto quality = [title](const LabRun& run) {
-        if (qualityTitle(run.scenario) != title) {  // The run measures something else.
-            return Cell();
+        if (run.hasDiverged()) {
+            return Cell{tr("diverged")};
         }
-        const bool isScore = run.scenario.workload == Workload::training;
-        return Cell{isScore ? percentText(run.quality()) : numberText(run.quality()), run.quality()};
-    };
-    const auto traffic = [](const LabRun& run) {
-        const MetricsRow totals = run.totals();
-        return versionedCell(byteCountText(totals.bytesSent), double(totals.bytesSent), totals.version);
+        const bool measuresTheSame = qualityTitle(run.scenario) == title;
+        return measuresTheSame ? qualityCell(run) : Cell();
     };
     const auto speed = [](const LabRun& run) {
         const std::optional<double> perSecond = meanSamplesPerSecond(run.scenario, run.totals());
@@ -149,20 +140,16 @@ std::vector<RunTable::Column> RunTable::resultColumns() const
     const auto idleTime = [](const LabRun& run) { return Cell{percentText(run.shareWaited, 0), run.shareWaited}; };
     std::vector<Column> columns = {{title, quality}};
     std::ranges::move(targetColumns(), std::back_inserter(columns));
-    columns.push_back(
-        {.title = tr("Traffic"), .cell = traffic, .help = tr("What the workers’ messages have put on the links.")});
+    columns.push_back({tr("Idle time"), idleTime, tr("The share of the time for which a worker waits for others.")});
     if (std::ranges::any_of(m_comparable, [](const LabRunPtr& run) { return ranAtFullSpeed(*run); })) {
         QString unit = RunTexts::throughputUnit(m_lab.shownScenario());
         unit.front() = unit.front().toUpper();
         columns.push_back({unit, speed});
     }
-    if (std::ranges::any_of(m_comparable, hasVisiblyWaited)) {
-        columns.push_back({tr("Idle time"), idleTime});
-    }
     return columns;
 }
 
-/// Returns the time and the traffic that the runs needed for the target or, if there is none, their duration.
+/// Returns the time and the traffic that the runs needed for the target or, if there is none, in all.
 std::vector<RunTable::Column> RunTable::targetColumns() const
 {
     const Scenario& shown = m_lab.shownScenario();
@@ -172,7 +159,12 @@ std::vector<RunTable::Column> RunTable::targetColumns() const
             const double seconds = run.totalSeconds();
             return Cell{secondsText(seconds, run.scenario.recordingEveryS), seconds};
         };
-        return {{tr("Time"), duration}};
+        const auto traffic = [](const LabRun& run) {
+            const MetricsRow totals = run.totals();
+            return versionedCell(byteCountText(totals.bytesSent), double(totals.bytesSent), totals.version);
+        };
+        return {{tr("Time"), duration},
+                {tr("Traffic"), traffic, tr("What the workers’ messages have put on the links.")}};
     }
     // The title names the target, so a run that had another one gets no cell.
     const auto costCell = [target](const LabRun& run, bool isTime) {
@@ -204,9 +196,9 @@ int RunTable::rowOf(const LabRunPtr& run) const
     return int(std::ranges::find(m_rows, run) - m_rows.begin());
 }
 
-bool RunTable::isComparable(const LabRunPtr& run) const
+bool RunTable::isComparable(const LabRun& run) const
 {
-    return std::ranges::find(m_comparable, run) != m_comparable.end();
+    return std::ranges::any_of(m_comparable, [&run](const LabRunPtr& each) { return each.get() == &run; });
 }
 
 int RunTable::rowCount(const QModelIndex& parent) const
@@ -245,19 +237,13 @@ QVariant RunTable::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return column.cell(*run).text;
     case kSortRole:
-        if (column.isNumeric || index.column() == 0) {
-            return column.cell(*run).number.value_or(-HUGE_VAL);
-        }
-        return column.cell(*run).text;
+        return index.column() == 0 ? run->number : column.cell(*run).number.value_or(-HUGE_VAL);
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
     case Qt::ForegroundRole:
-        return isComparable(run) ? theme().ink : theme().muted;
+        return isComparable(*run) ? theme().ink : theme().muted;
     case Qt::ToolTipRole:
-        if (!isComparable(run)) {
-            return tr("This run has other data. Select it to draw the runs that use its data.");
-        }
-        return tr("A double click restores the settings, and F2 renames the run.");
+        return toolTipOf(run);
     default:
         return index.column() == 0 ? nameData(run, role) : QVariant();
     }
@@ -271,7 +257,7 @@ QVariant RunTable::nameData(const LabRunPtr& run, int role) const
     case Qt::CheckStateRole:
         return run->isChecked ? Qt::Checked : Qt::Unchecked;
     case Qt::DecorationRole:
-        return run->isChecked && isComparable(run) ? curveColor(run->color) : theme().border;
+        return std::ranges::count(m_drawn, run) > 0 ? curveColor(run->color) : theme().border;
     default:
         return {};
     }

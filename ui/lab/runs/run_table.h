@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/lab/session/lab_run.h"
+#include "ui/lab/session/run_comparison.h"
 
 #include <QAbstractTableModel>
 
@@ -12,12 +12,12 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// The Lab's runs as a table: a check box and a name, a column for each setting in which the runs on the shown data
-/// differ, and the results. The rows are in the order of RunHistory::runs().
+/// The Lab's runs as a table: a check box with a name, and the results. The rows are in the order of
+/// RunHistory::runs().
 class RunTable : public QAbstractTableModel {
     Q_OBJECT
 public:
-    static constexpr int kSortRole = Qt::UserRole;  ///< The value of a cell as a number, if it is one.
+    static constexpr int kSortRole = Qt::UserRole;  ///< The value of a cell as a number.
 
     explicit RunTable(LabSession& lab, QObject* parent = nullptr);
 
@@ -36,25 +36,28 @@ public:
 private:
     struct Cell {
         QString text;
-        std::optional<double> number = {};  ///< If set, the cell sorts by it.
+        std::optional<double> number = {};  ///< The cell sorts by it.
     };
     struct Column {
         QString title;
         std::function<Cell(const LabRun&)> cell;
-        bool isNumeric = true;
         QString help = {};
     };
 
-    [[nodiscard]] std::vector<Column> settingColumns() const;
+    [[nodiscard]] QString nameOf(const LabRun& run) const;
+    [[nodiscard]] QString toolTipOf(const LabRunPtr& run) const;
+    [[nodiscard]] static Cell qualityCell(const LabRun& run);
     [[nodiscard]] static Cell versionedCell(const QString& text, double number, int version);
     [[nodiscard]] std::vector<Column> resultColumns() const;
     [[nodiscard]] std::vector<Column> targetColumns() const;
     [[nodiscard]] QVariant nameData(const LabRunPtr& run, int role) const;
-    [[nodiscard]] bool isComparable(const LabRunPtr& run) const;
+    [[nodiscard]] bool isComparable(const LabRun& run) const;
 
     LabSession& m_lab;
     std::vector<LabRunPtr> m_rows;
     std::vector<LabRunPtr> m_comparable;  ///< See LabSession::comparableRuns().
+    std::vector<LabRunPtr> m_drawn;       ///< See LabSession::drawnRuns().
+    RunComparison m_names;
     std::vector<Column> m_columns;
 };
 

@@ -1,175 +1,62 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/lessons/lesson.h"
 #include "engine/report/figure.h"
-#include "engine/run/metrics/derived_metrics.h"
-#include "engine/run/metrics/intervention_history.h"
-#include "engine/run/metrics/outage_tracker.h"
-#include "engine/run/metrics/ranking.h"
-#include "engine/run/run.h"
 #include "engine/scenario/run_settings.h"
-#include "ui/lab/session/moment_log.h"
+#include "ui/lab/session/measurements/measured_run.h"
 #include "ui/lab/session/rule_session.h"
-#include "ui/lab/session/series_buffer.h"
 
 #include <QString>
 
-#include <deque>
-#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
 
 namespace gossip::ui {
 
-inline constexpr double kMinStandstillS = 1.0;  ///< Shorter waits are a normal part of synchronous training.
-
-/// The curves of one worker. They have gaps while it is down.
-struct WorkerCurves {
-    SeriesBuffer score;  ///< Of its own model, from 0 to 100. It has points only where the worker was tested.
-    SeriesBuffer trainLoss;
-    SeriesBuffer distance;  ///< From the mean of all workers' parameters.
-    SeriesBuffer value;     ///< For workloads without data.
-};
-
 /// Returns a text that is equal for two scenarios if they work on the same data, so that their scores can be compared.
 std::string dataKeyOf(const Scenario& scenario);
 
-/// The curves of a run. Scores are in the run's primary metric, from 0 to 100.
-struct LabCurves {
-    SeriesBuffer score;  ///< The mean over the local models.
-    SeriesBuffer lowestScore;
-    SeriesBuffer highestScore;
-    SeriesBuffer averagedScore;
-    SeriesBuffer latestScore;  ///< See MetricsRow::latestScore.
-    SeriesBuffer trainLoss;
-    SeriesBuffer testLoss;
-    SeriesBuffer messages;  ///< Sent by all workers so far.
-    SeriesBuffer traffic;   ///< The bytes that all workers have sent so far.
-    SeriesBuffer epochs;
-    SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
-    /// In a lesson: lessonTimeSeriesAt() and lessonFormulas() in percent, by metric.
-    std::map<std::string, SeriesBuffer> measured;
-    std::map<std::string, SeriesBuffer> predicted;
-    /// By worker. Of very many workers, it holds an even sample and those of LabRun::watch().
-    std::map<int, WorkerCurves> workers;
-    std::optional<double> trueMean;  ///< For workloads without data: the mean of all values at the start.
+/// The most runs that the charts draw at a time. They have no room for more names, and no more styles of one hue.
+inline constexpr int kMaxDrawnRuns = report::kLineStyles;
+
+/// How a run appears in the list. A rival that has run several times with the same settings has one row.
+struct RunRow {
+    int number = 0;         ///< Counts from 1. In a lesson, it is the number of the step.
+    QString name;           ///< Empty unless the user has renamed the run.
+    report::Color color;    ///< Its hue is that of the protocol.
+    bool isChecked = true;  ///< Whether the run is drawn and exported.
+    bool isPinned = false;  ///< True if the user has checked it, so that new runs do not uncheck it.
+    bool isRival = false;   ///< True for the second run of a race.
 };
 
-/// One run of the Lab and everything that the window has learned about it. It is in progress, has ended, or was read
-/// from a run folder.
+/// One entry of the Lab's list: its row, its measurements, and where it came from.
 ///
 /// Threading: not thread-safe, and so used by the GUI thread only once it is in a RunHistory. A background task may use
 /// copies of `engine`, `dataset`, `scenario` and `folder`.
-class LabRun {
+class LabRun : public RunRow, public MeasuredRun {
 public:
-    int number = 0;             ///< Counts from 1. In a lesson, it is the number of the step.
     ScenarioDocument document;  ///< What the user set up. Both runs of a race on one PC have the same.
-    Scenario scenario;          ///< As the run started.
     QString folder;
-    bool ownsFolder = false;  ///< True if the Lab has created the folder, which then goes when the run is removed.
-    /// The engine holds the models, also after the end. Both are null for a run that was read from a folder, and for
-    /// an old one whose memory has been freed.
-    std::shared_ptr<Run> engine;
-    DatasetPtr dataset;
-    std::optional<Summary> summary;  ///< Set when the run has ended.
-    LessonText stepName;             ///< Empty outside a lesson.
-    QString name;                    ///< Empty unless the user has renamed the run.
-    bool isChecked = true;           ///< Whether the run is drawn and exported.
-    bool awaitsCurves = false;       ///< True while only the scenario and the summary have been read from the folder.
-    std::uint64_t diskBytes = 0;     ///< The size of the folder, once the run has ended.
-    /// The mean share of the time that the workers have waited. It is unknown for some runs that were read from
-    /// folders.
-    std::optional<double> shareWaited;
+    bool ownsFolder = false;      ///< True if the Lab has created the folder, which then goes when the run is removed.
+    bool awaitsCurves = false;    ///< True while only the scenario and the summary have been read from the folder.
+    std::uint64_t diskBytes = 0;  ///< The size of the folder, once the run has ended.
     std::optional<RuleVersion> rule;  ///< Set if the protocol is the user's rule.
-    std::string leader;               ///< The other PC that leads the run, if any.
     bool isReplay = false;
-    report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
     std::vector<LocalizedText> raceNotes;  ///< See gossip::raceNotes().
 
-    void add(const RunUpdate& update);  ///< Must be given every update of the run, in order.
-    /// Records the curves of \p worker from now on, and has its model tested if the run is in progress.
-    void watch(int worker);
-
     /// Returns the settings in effect, with what the user has done during the run so far.
     [[nodiscard]] const RunSettings& settings() const;
-    /// Returns report::runNotes(), or nothing before the run has ended.
-    [[nodiscard]] std::vector<LocalizedText> notes() const;
     [[nodiscard]] const std::string& dataKey() const;  ///< See dataKeyOf().
-    [[nodiscard]] Transfer upload() const;             ///< Returns Summary::dataUpload, also before the run has ended.
-    /// Returns the latest measurements, also while the run awaitsCurves. The traffic includes the upload().
-    [[nodiscard]] MetricsRow totals() const;
-    [[nodiscard]] double totalSeconds() const { return totals().timeS + upload().seconds; }
-    /// Returns true after the first update.
-    [[nodiscard]] bool hasStarted() const { return m_latest.status.interventions != nullptr; }
-    [[nodiscard]] const LabMoment& latest() const { return m_latest; }
-    /// Returns the run as it was at \p timeS, with the last measurements that had been taken by then.
-    [[nodiscard]] LabMoment momentAt(double timeS) const;
-    [[nodiscard]] const LabCurves& curves() const { return m_curves; }
-    [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
-    /// Returns the past and present interventions, followed by the real outages of other PCs.
-    [[nodiscard]] std::vector<InterventionInstance> interventions() const;
-    [[nodiscard]] bool wasChangedByHand() const { return m_interventionHistory.manualChanges() > 0; }
-    /// Returns `scenario` with the faults and the slider changes that the user has made so far.
-    [[nodiscard]] Scenario repeatedScenario() const;
     /// Like repeatedScenario(), for `document`. In a race, it has what the user did to either run.
     [[nodiscard]] Result<ScenarioDocument> repeatedDocument() const;
-    /// Returns the first row of the metrics, which lessons compare with the last.
-    [[nodiscard]] const std::optional<MetricsRow>& firstMetrics() const { return m_firstMetrics; }
-    /// Returns the latest activities by worker, oldest first.
-    [[nodiscard]] const std::map<int, std::deque<Activity>>& activities() const { return m_activities; }
-    /// Returns the messages of the last update.
-    [[nodiscard]] const std::vector<MessageTrace>& newMessages() const { return m_newMessages; }
-    /// Returns the time and the traffic to the target, once it has been reached.
-    [[nodiscard]] std::optional<Transfer> toTarget() const;
-    [[nodiscard]] int targetVersion() const;  ///< See Summary::targetVersion.
-    [[nodiscard]] TargetOutcome targetOutcome() const;
-    [[nodiscard]] std::optional<double> quality() const;  ///< See qualityAt(). It is that of the latest measurement.
-    /// Returns true if the leader has been gone at some time. The time to the target is then known only if it was
-    /// earlier.
-    [[nodiscard]] bool hasMissedLeader() const { return m_hasMissedLeader; }
-    /// Returns the longest time for which every worker was waiting or down.
-    [[nodiscard]] double longestStandstillS() const { return m_longestStandstillS; }
-    [[nodiscard]] bool lacksCpu() const;  ///< True while live workers are far slower than their step time.
-    /// Returns true if a busy processor has cost the workers so many steps that a race is no longer fair.
-    [[nodiscard]] bool hasFallenBehind() const;
 
 private:
-    [[nodiscard]] bool hasSavedResult() const;
-    void addActivities(const std::vector<Activity>& added);
-    void addEvents(const std::vector<Event>& added);
-    void addRecord(const Record& record);
-    void addMeasurements(const Record& record);
-    void addWorkerMeasurements(const Record& record);
-    void addLessonTimeSeries(const Record& record);
-    void addScores(const Record& record);
-
-    LabMoment m_latest;
-    // A record arrives only after its evaluation, so the statuses and the records are remembered at times of their own.
-    MomentLog m_statuses;
-    MomentLog m_records;
-    double m_measuredS = -1.0;  ///< The time of the latest record or preview on the curves.
-    LabCurves m_curves;
-    std::vector<Event> m_events;
-    std::map<int, std::deque<Activity>> m_activities;
-    std::vector<MessageTrace> m_newMessages;
-    TargetAccuracyMonitor m_target;
-    std::function<LessonMetrics(double)> m_formulas;
-    double m_modelBytes = 0.0;
-    Record m_paceReference;   ///< The record at which m_paceKept was last determined.
-    double m_paceKept = 1.0;  ///< See shareOfPaceKept().
-    double m_lostToCpuS = 0.0;
-    double m_longestStandstillS = 0.0;
-    bool m_hasMissedLeader = false;
-    OutageTracker m_outages;
-    InterventionHistory m_interventionHistory;
-    std::optional<MetricsRow> m_firstMetrics;
     // These are empty until they are first asked for.
     mutable RunSettings m_settings;
+    mutable int m_changesInSettings = 0;  ///< The manualChanges() that m_settings include.
     mutable std::string m_dataKey;
-    mutable std::optional<std::vector<LocalizedText>> m_notes;
 };
 
 using LabRunPtr = std::shared_ptr<const LabRun>;

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_session.h"
 
-#include "engine/compare/race.h"
 #include "engine/learning/data/partition.h"
 #include "engine/remote/node/node.h"
-#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 
 #include <QThread>
 
-#include <array>
+#include <algorithm>
 #include <cassert>
 #include <utility>
 
@@ -128,7 +126,7 @@ void LabSession::restore(const LabSettings::State& state)
 void LabSession::leaveExperiment()
 {
     m_nextAction = {};
-    m_secondTurn.reset();
+    m_launcher.cancelSecondTurn();
     m_control.leave();
     m_control.clearFailure();
     m_control.setSingleStepping(false);
@@ -239,66 +237,8 @@ void LabSession::start()
     // A run that is no longer recorded belongs to an experiment that the Lab has left. The start waits for its end.
     const bool isRunning = m_recorder.isRecording() && m_control.isInProgress();
     if (!isLoading && !isRunning) {
-        whenIdle([this] { launchFromSettings(); });
+        whenIdle([this] { m_launcher.launchFromSettings(); });
     }
-}
-
-void LabSession::launchFromSettings()
-{
-    m_recorder.setOrigin({});
-    const ScenarioDocument& document = m_settings.document();
-    const std::string rival = m_settings.rivalProtocol();
-    m_secondTurn.reset();
-    if (m_pcs.place() == LabPlace::leading) {
-        if (!rival.empty()) {
-            m_secondTurn = SecondTurn{document, rival, m_pcs.status().connectedNames()};
-        }
-        m_control.startOnPcs(document, m_pcs.node());
-    } else if (const std::optional<int> rivalStep = m_lesson.rivalStepNumber()) {
-        launchRace(document, document.scenario(), m_lesson.step(*rivalStep).scenario());
-    } else if (rival.empty()) {
-        m_control.start(document);
-    } else if (racesInTurn(document.scenario())) {
-        m_secondTurn = SecondTurn{document, rival};
-        m_control.start(document);
-    } else {
-        m_control.startRace(document, std::bind_front(raceScenarios, document, rival));
-    }
-}
-
-/// The rival meets the faults and the slider changes of the \p first run at the same times.
-void LabSession::launchSecondTurn(const SecondTurn& turn, const LabRun& first)
-{
-    const bool isOnPcs = !turn.pcs.empty();
-    if (isOnPcs && m_pcs.status().connectedNames() != turn.pcs) {
-        Q_EMIT m_control.failed(tr("%1 was not started, because a race needs the same PCs for both runs.")
-                                    .arg(protocolText(turn.protocol)));
-        return;
-    }
-    const std::vector<Intervention> interventions = first.repeatedScenario().interventions;
-    Result<ScenarioDocument> rival = turn.document.with({"protocol.id=" + turn.protocol});
-    if (rival && !isOnPcs) {
-        Scenario repeated = rival->scenario();
-        repeated.interventions = interventions;
-        rival = rival->withInterventions(withoutUnusedInterventions(repeated).interventions);
-    }
-    if (!rival) {
-        Q_EMIT m_control.failed(engineText(rival.error()));
-        return;
-    }
-    m_recorder.setOrigin({.isReplay = first.isReplay, .racesLastRun = true});
-    if (isOnPcs) {
-        m_control.startOnPcs(*rival, m_pcs.node(), interventions);
-    } else {
-        m_control.start(*rival);
-    }
-}
-
-/// Starts a race whose scenarios are known without the data.
-void LabSession::launchRace(const ScenarioDocument& document, const Scenario& first, const Scenario& second)
-{
-    const std::array scenarios = {first, second};
-    m_control.startRace(document, [scenarios](const DatasetPtr&) { return scenarios; });
 }
 
 void LabSession::startOnPcs()
@@ -322,7 +262,7 @@ void LabSession::follow(const JoinedRun& joined)
 void LabSession::leavePlace(bool changesExperiment)
 {
     m_nextAction = {};
-    m_secondTurn.reset();
+    m_launcher.cancelSecondTurn();
     m_control.leave();
     m_control.setSingleStepping(false);
     if (changesExperiment) {
@@ -369,37 +309,6 @@ void LabSession::nextExchange()
     }
 }
 
-bool LabSession::canReplay() const
-{
-    if (m_control.isActive() || m_pcs.place() != LabPlace::thisPc) {
-        return false;
-    }
-    const LabRunPtr& selected = m_history.selected();
-    return selected && selected->hasStarted() && selected->scenario.clock != Clock::distributed;
-}
-
-void LabSession::replay()
-{
-    const std::vector<LabRunPtr> shown = m_history.shownRuns();
-    const LabRun& first = *shown.front();
-    const Result<ScenarioDocument> document = first.repeatedDocument();
-    if (!document) {
-        Q_EMIT m_control.failed(engineText(document.error()));
-        return;
-    }
-    m_recorder.setOrigin({.isReplay = true});
-    m_secondTurn.reset();
-    if (shown.size() == 2 && racesInTurn(first.scenario)) {
-        m_secondTurn = SecondTurn{*document, shown.back()->scenario.protocol.id};
-    } else if (shown.size() == 2) {
-        launchRace(*document, first.repeatedScenario(), shown.back()->repeatedScenario());
-        return;
-    }
-    // If this run was the rival in a race whose other run has left the history, the document describes that other run.
-    const Result<ScenarioDocument> ownDocument = document->withValuesOf(first.repeatedScenario());
-    m_control.start(ownDocument ? *ownDocument : *document);
-}
-
 void LabSession::onStarted()
 {
     const bool isFromFolder = m_control.mainRun().engine == nullptr;
@@ -434,9 +343,8 @@ void LabSession::onEnded()
         Q_EMIT runsChanged();
         return;
     }
-    const std::optional<SecondTurn> turn = std::exchange(m_secondTurn, std::nullopt);
-    if (turn && run->summary->outcome == RunState::finished && !m_nextAction) {
-        m_nextAction = [this, turn, run] { launchSecondTurn(*turn, *run); };
+    if (std::function<void()> secondTurn = m_launcher.takeSecondTurn(run); !m_nextAction) {
+        m_nextAction = std::move(secondTurn);
     }
     Q_EMIT runsChanged();
     Q_EMIT runEnded(run);
@@ -476,10 +384,20 @@ std::vector<LabRunPtr> LabSession::comparableRuns() const
     return m_history.runsOn(selected ? selected->dataKey() : m_dataKeyOfSettings);
 }
 
+std::vector<LabRunPtr> LabSession::checkedRuns() const
+{
+    std::vector<LabRunPtr> checked = comparableRuns();
+    std::erase_if(checked, [](const LabRunPtr& run) { return !run->isChecked; });
+    return checked;
+}
+
 std::vector<LabRunPtr> LabSession::drawnRuns() const
 {
-    std::vector<LabRunPtr> drawn = comparableRuns();
-    std::erase_if(drawn, [](const LabRunPtr& run) { return !run->isChecked; });
+    std::vector<LabRunPtr> drawn = checkedRuns();
+    if (std::ssize(drawn) > kMaxDrawnRuns) {
+        std::ranges::stable_partition(drawn, [this](const LabRunPtr& run) { return run != m_history.selected(); });
+        drawn.erase(drawn.begin(), drawn.end() - kMaxDrawnRuns);
+    }
     return drawn;
 }
 

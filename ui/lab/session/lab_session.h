@@ -10,6 +10,7 @@
 #include "ui/lab/session/lab_settings.h"
 #include "ui/lab/session/rule_session.h"
 #include "ui/lab/session/run_history.h"
+#include "ui/lab/session/run_launcher.h"
 #include "ui/lab/session/run_recorder.h"
 #include "ui/lab/session/run_session.h"
 
@@ -82,9 +83,8 @@ public:
     void restart();
     /// Shows the next exchange, for which the run starts or proceeds if necessary.
     void nextExchange();
-    [[nodiscard]] bool canReplay() const;
-    /// Runs the selected run or race again, with everything that the user did during it. It requires canReplay().
-    void replay();
+    [[nodiscard]] bool canReplay() const { return m_launcher.canReplay(); }
+    void replay() { m_launcher.replay(); }
 
     // --- What the views show ---
 
@@ -97,15 +97,16 @@ public:
     /// Returns the runs that can be compared with the selected one, or else with the next, because their data are the
     /// same. In a lesson, those are all of its steps.
     [[nodiscard]] std::vector<LabRunPtr> comparableRuns() const;
-    [[nodiscard]] std::vector<LabRunPtr> drawnRuns() const;  ///< Those of comparableRuns() that are checked.
+    [[nodiscard]] std::vector<LabRunPtr> checkedRuns() const;  ///< Those of comparableRuns() that are checked.
+    /// Returns checkedRuns() or, of more than kMaxDrawnRuns, the selected and the newest.
+    [[nodiscard]] std::vector<LabRunPtr> drawnRuns() const;
     /// Returns why \p scenario cannot train on its data, or an empty string if it can or the data are not loaded yet.
     [[nodiscard]] QString whyCannotTrain(const Scenario& scenario) const;
     /// Returns the worker whose own curves are drawn, if the shown scenario has it.
     [[nodiscard]] std::optional<int> pickedWorker() const;
     /// Has the curves of \p worker drawn, and its model tested from now on.
     void pickWorker(std::optional<int> worker);
-    /// Returns the protocol that runs next in a race whose runs take turns, or an empty string.
-    [[nodiscard]] std::string waitingRival() const { return m_secondTurn ? m_secondTurn->protocol : std::string(); }
+    [[nodiscard]] std::string waitingRival() const { return m_launcher.waitingRival(); }
     /// Returns the exchange at which the run has paused, or null.
     [[nodiscard]] const Mix* shownMix() const;
     /// Returns true if further exchanges have happened at the same instant. The map shows their effect already.
@@ -130,14 +131,6 @@ Q_SIGNALS:
     void runEnded(const gossip::ui::LabRunPtr& run);  ///< Only for the newest run of this experiment.
 
 private:
-    /// The rival of a race whose runs take turns. On real PCs they would otherwise compete for the links, and at full
-    /// speed for the processor.
-    struct SecondTurn {
-        ScenarioDocument document;  ///< The settings as they were when the first run began.
-        std::string protocol;
-        std::vector<std::string> pcs = {};  ///< Empty for a race on this PC.
-    };
-
     void connectControl();
     void connectSettings();
     void connectPcs();
@@ -146,9 +139,6 @@ private:
     void leaveExperiment();
     void chooseList();
     void requestShownCurves();
-    void launchFromSettings();
-    void launchSecondTurn(const SecondTurn& turn, const LabRun& first);
-    void launchRace(const ScenarioDocument& document, const Scenario& first, const Scenario& second);
     void follow(const JoinedRun& joined);
     void leavePlace(bool changesExperiment);
     void onStarted();
@@ -164,6 +154,7 @@ private:
     RunHistory m_history;
     DatasetPreview m_preview;
     RunRecorder m_recorder{m_history, m_lesson, m_rules};
+    RunLauncher m_launcher{m_control, m_recorder, m_settings, m_lesson, m_history};
     bool m_areRunsTemporary = false;
     std::string m_dataKeyOfSettings;  ///< See dataKeyOf().
     std::optional<int> m_pickedWorker;
@@ -171,8 +162,7 @@ private:
     /// True if the settings have changed since a run was last selected, so that shownSetup() prefers them to that run.
     /// Every change sets it, except one that the run in progress takes over. Each new run is selected, which clears it.
     bool m_hasNewSettings = false;
-    std::optional<SecondTurn> m_secondTurn;  ///< Set while the first run of such a race is under way.
-    std::function<void()> m_nextAction;      ///< Waits for the active run to end.
+    std::function<void()> m_nextAction;  ///< Waits for the active run to end.
 };
 
 }  // namespace gossip::ui

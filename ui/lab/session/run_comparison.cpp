@@ -2,14 +2,16 @@
 #include "ui/lab/session/run_comparison.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/core/list_search.h"
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/spec/site_conditions.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/scenario/effective_settings.h"
-#include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 #include "engine/scenario/model_label.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/lab/session/lab_interventions.h"
+#include "ui/lab/session/examples.h"
 #include "ui/lab/session/run_texts.h"
 
 #include <QFileInfo>
@@ -30,82 +32,149 @@ QString joinedDifferences(const QStringList& parts)
     return parts.join(RunTexts::tr(", ", "between the differences of a run"));
 }
 
+/// An example as it is installed, with one of the protocols.
+struct UnchangedExample {
+    Scenario scenario;
+    RunSettings settings;  ///< Empty if there is no such example. The scenario then has perfect links and no faults.
+};
+
+const UnchangedExample& unchangedExampleOf(const Scenario& scenario)
+{
+    static std::map<std::pair<std::string, std::string>, UnchangedExample> known;
+    const auto [found, isNew] = known.try_emplace(std::pair(scenario.name, scenario.protocol.id));
+    if (isNew && isLabExample(scenario)) {
+        const ScenarioDocument installed = bundledScenario(scenario.name.c_str()).value_or(ScenarioDocument());
+        if (const Result<ScenarioDocument> example = installed.with({"protocol.id=" + scenario.protocol.id})) {
+            found->second = {example->scenario(), settingsInEffect(example->scenario())};
+        }
+    }
+    return found->second;
+}
+
+/// Returns true for a key that another part of a run's label covers.
+bool hasOwnPartInLabel(const std::string& key)
+{
+    static const std::set<std::string> keys = {
+        "protocol.id",      "faults", "network.latency_ms", "network.packet_loss", "network.bandwidth_mbps",
+        "network.dropouts", "pc.kind"};
+    return keys.contains(key) || key.starts_with(kSiteSettingPrefix);
+}
+
+/// Returns the keys in which the user has made \p run differ from \p usual.
+std::vector<std::string> keysChangedByUser(const RunSettings& run, const RunSettings& usual)
+{
+    std::vector<std::string> keys = differingSettings({&usual, &run});
+    std::erase_if(keys, hasOwnPartInLabel);
+    if (contains(keys, std::string("workers.step_ms")) ||
+        contains(keys, std::string(kPaceSetting))) {  // The times of a run follow these.
+        std::erase_if(keys,
+                      [](const std::string& key) { return key == "stop.seconds" || key == "evaluation.every_s"; });
+    }
+    return keys;
+}
+
 }  // namespace
 
-RunComparison::RunComparison(std::vector<LabRunPtr> runs) : m_runs(std::move(runs))
-{
-    for (const LabRunPtr& run : m_runs) {
-        m_settings.push_back(&run->settings());
-    }
-    m_differingKeys = differingSettings(m_settings);
-}
+RunComparison::RunComparison(std::vector<LabRunPtr> runs) : m_runs(std::move(runs)) {}
 
 QString RunComparison::label(const LabRun& run) const
 {
-    return RunTexts::withVersion(nameOrDifferences(run), run.totals().version);
-}
-
-QString RunComparison::nameOrDifferences(const LabRun& run) const
-{
+    QStringList parts = {RunTexts::shortName(run)};
     if (!run.name.isEmpty()) {
-        return run.name;
+        parts << run.name;
+    } else if (run.stepName.empty()) {
+        parts << changes(run);
     }
-    QStringList phrases;
-    if (run.stepName.empty()) {
-        for (const std::string& key : distinguishingSettings(run.settings(), m_settings, m_differingKeys)) {
-            phrases << phrase(run, key);
-        }
-    }
-    if (phrases.size() > 1) {
-        phrases.removeAll(tr("no faults"));
-    }
-    return phrases.isEmpty() ? RunTexts::shortName(run) : joinedDifferences(phrases);
+    return parts.join(QStringLiteral(" · "));
 }
 
-QString RunComparison::sharedSettings() const
+QStringList RunComparison::changes(const LabRun& run) const
 {
-    QStringList phrases;
-    for (const std::string& key : mainSettings()) {
-        const auto hasKey = [&key](const LabRunPtr& run) { return run->settings().contains(key); };
-        if (!m_runs.empty() && std::ranges::all_of(m_runs, hasKey) && std::ranges::count(m_differingKeys, key) == 0) {
-            phrases << phrase(*m_runs.front(), key);
-        }
+    const Scenario& example = unchangedExampleOf(run.scenario).scenario;
+    QStringList parts = conditions(run, example) + faults(run, example);
+    for (const std::string& key : keysChangedByUser(run.settings(), usualSettings(run))) {
+        parts << phrase(run, key);
     }
-    // A perfect network goes without saying, and a run without communication has none.
-    const Scenario defaults;
-    for (const std::string key : {kLatencySliderKey, kPacketLossSliderKey, kLossSliderKey, kBandwidthSliderKey}) {
-        const std::string perfectValue = fieldValue(defaults, key);
-        const auto isImpaired = [&](const LabRunPtr& run) {
-            return run->settings().contains(key) && run->settings().at(key) != perfectValue;
-        };
-        const auto impaired = std::ranges::find_if(m_runs, isImpaired);
-        if (impaired != m_runs.end() && std::ranges::count(m_differingKeys, key) == 0) {
-            phrases << phrase(**impaired, key);
-        }
+    const auto first = std::ranges::find(m_runs, run.dataKey(), &LabRun::dataKey);
+    if (first != m_runs.end() && (*first)->scenario.name != run.scenario.name) {
+        parts << scenarioTitle(run.scenario);
     }
-    return joinedDifferences(phrases);
+    return parts;
 }
 
-QString RunComparison::title(const std::string& key)
-{
-    const std::map<std::string, QString> titles = {
-        {"workers.count", tr("Workers")}, {kDataSetting, tr("Data")}, {kSplitSetting, tr("Split")},
-        {kModelSetting, tr("Model")},     {kPaceSetting, tr("Pace")}, {"faults", tr("Faults and changes")}};
-    return titles.contains(key) ? titles.at(key) : engineText(keyLabel(key));
-}
-
-QString RunComparison::value(const LabRun& run, const std::string& key)
+/// A key that has no effect in the example has the value of the first run in which it has one. Protocols bring their
+/// own values, such as a learning rate, so only the mainSettings() are taken from the runs of another.
+const RunSettings& RunComparison::usualSettings(const LabRun& run) const
 {
     const Scenario& scenario = run.scenario;
-    if (!run.settings().contains(key)) {
-        return {};
+    const auto [found, isNew] =
+        m_usualSettings.try_emplace(std::array{scenario.name, run.dataKey(), scenario.protocol.id});
+    RunSettings& usual = found->second;
+    if (!isNew) {
+        return usual;
     }
-    if (key == "protocol.id") {
-        return RunTexts::shortName(run);
+    usual = unchangedExampleOf(scenario).settings;
+    for (const LabRunPtr& other : m_runs) {
+        if (other->scenario.name != scenario.name || other->dataKey() != run.dataKey()) {
+            continue;
+        }
+        const bool isSameProtocol = other->scenario.protocol.id == scenario.protocol.id;
+        for (const auto& [key, value] : other->settings()) {
+            if (isSameProtocol || (contains(mainSettings(), key) && !key.starts_with("protocol."))) {
+                usual.try_emplace(key, value);
+            }
+        }
     }
-    if (key == kDataSetting && scenario.workload == Workload::training && scenario.dataset.isPoints()) {
-        return choiceText("dataset.points.shape", nameOf(scenario.dataset.points.shape));
+    return usual;
+}
+
+/// Names the links and the PCs that are not as in \p usual: those of all sites, and then those of single ones.
+QStringList RunComparison::conditions(const LabRun& run, const Scenario& usual)
+{
+    const auto inEffect = [&run](const Scenario& scenario, const std::string& site) {
+        const SiteConditions all = gossip::conditionsOf(scenario, site);
+        SiteConditions used = run.settings().contains("network.latency_ms") ? all : SiteConditions();
+        used.pc = run.settings().contains("pc.kind") ? all.pc : PcKind::alwaysOn;
+        return used;
+    };
+    QStringList parts;
+    const SiteConditions general = inEffect(run.scenario, {});
+    if (const SiteConditions usualGeneral = inEffect(usual, {}); general != usualGeneral) {
+        parts << engineText(conditionsLabel(general, usualGeneral));
     }
+    for (const auto& [site, workers] : allSites(run.scenario.workers)) {
+        const SiteConditions own = inEffect(run.scenario, site);
+        const SiteConditions expected = usual.sites.contains(site) ? inEffect(usual, site) : general;
+        if (own != expected) {
+            parts << RunTexts::atSite(run.scenario, site, engineText(conditionsLabel(own, expected)));
+        }
+    }
+    return parts;
+}
+
+/// Names the faults and the changes during the run that \p usual does not schedule.
+QStringList RunComparison::faults(const LabRun& run, const Scenario& usual)
+{
+    constexpr qsizetype kMaxNamed = 2;
+    QStringList labels = RunTexts::faultLabels(withoutUnusedInterventions(run.repeatedScenario()));
+    if (!usual.interventions.empty()) {
+        const QStringList scheduled = RunTexts::faultLabels(withoutUnusedInterventions(usual));
+        if (labels.isEmpty() && !scheduled.isEmpty()) {
+            return {tr("no faults")};
+        }
+        for (const QString& label : scheduled) {
+            labels.removeOne(label);
+        }
+    }
+    if (const qsizetype further = labels.size() - kMaxNamed; further > 0) {
+        return {tr("%1 and %2 more").arg(joinedDifferences(labels.first(kMaxNamed)), QString::number(further))};
+    }
+    return labels;
+}
+
+QString RunComparison::phrase(const LabRun& run, const std::string& key)
+{
+    const Scenario& scenario = run.scenario;
     if (key == kDataSetting) {
         return dataName(scenario);
     }
@@ -118,41 +187,16 @@ QString RunComparison::value(const LabRun& run, const std::string& key)
     if (key == kPaceSetting) {
         return paceName(paceOf(scenario));
     }
-    if (key == "faults") {
-        return faults(run);
+    if (key == "workers.count") {
+        return RunTexts::workerCount(scenario.workers.count);
     }
     if (key == "workers.speed") {
-        return speeds(scenario);
-    }
-    if (key == kBandwidthSliderKey) {
-        return RunTexts::bandwidth(scenario.network.bandwidthMbps);
-    }
-    return engineText(valueLabel(key, run.settings().at(key)));
-}
-
-QString RunComparison::phrase(const LabRun& run, const std::string& key)
-{
-    static const std::set<std::string> selfExplaining = {"protocol.id", kDataSetting, kSplitSetting,
-                                                         kModelSetting, kPaceSetting, "faults"};
-    if (selfExplaining.contains(key)) {
-        return value(run, key);
-    }
-    if (key == "workers.count") {
-        return RunTexts::workerCount(run.scenario.workers.count);
+        return RunTexts::tr("%1: %2").arg(engineText(keyLabel(key)), speeds(scenario));
     }
     if (key == "protocol.tau") {
-        return tr("τ = %1").arg(value(run, key));
+        return tr("τ = %1").arg(engineText(valueLabel(key, run.settings().at(key))));
     }
-    return RunTexts::settingText(run.scenario, key);
-}
-
-QString RunComparison::faults(const LabRun& run)
-{
-    const QStringList labels = RunTexts::faultLabels(withoutUnusedInterventions(run.repeatedScenario()));
-    if (labels.size() > 1) {
-        return tr("%1 and %2 more").arg(labels.front()).arg(labels.size() - 1);
-    }
-    return labels.value(0, tr("no faults"));
+    return RunTexts::settingText(scenario, key);
 }
 
 QString RunComparison::speeds(const Scenario& scenario)

@@ -6,40 +6,43 @@
 #include <QCoreApplication>
 #include <QString>
 
+#include <array>
+#include <map>
 #include <string>
 #include <vector>
 
 namespace gossip::ui {
 
-/// Says in the window's language what some runs have in common, and what tells them apart. Keys are those of
-/// RunSettings.
+/// Names runs in the window's language by their protocols and by what the user has changed.
+///
+/// A run of an example is compared with that example. Any other is compared with the first runs of its experiment, and
+/// its links, PCs and faults with perfect ones.
+///
+/// Threading: GUI thread only.
 class RunComparison {
     Q_DECLARE_TR_FUNCTIONS(RunComparison)
 public:
-    explicit RunComparison(std::vector<LabRunPtr> runs);
+    explicit RunComparison(std::vector<LabRunPtr> runs = {});  ///< The oldest is first.
 
-    [[nodiscard]] const std::vector<std::string>& differingKeys() const { return m_differingKeys; }
-    /// Names \p run by the name that it was given, or else by what tells it from the others, such as "32 workers".
+    /// Returns a text such as "GoSGD · Factory C: Mobile, dropouts 10 %" for one of the runs. A name that the user has
+    /// given it takes the place of the changes.
     [[nodiscard]] QString label(const LabRun& run) const;
-    /// Lists the main settings and the network that all runs share. It is empty without runs.
-    [[nodiscard]] QString sharedSettings() const;
 
-    static QString title(const std::string& key);
-    /// Returns the value for a column with that title(), or an empty string if the key has no effect in \p run.
-    static QString value(const LabRun& run, const std::string& key);
     static QString paceName(RunPace pace);
     static QString splitName(PartitionKind kind);
     static QString dataName(const Scenario& scenario);
 
 private:
-    [[nodiscard]] QString nameOrDifferences(const LabRun& run) const;
-    static QString phrase(const LabRun& run, const std::string& key);  ///< Like value(), but needs no title.
-    static QString faults(const LabRun& run);
+    [[nodiscard]] QStringList changes(const LabRun& run) const;
+    [[nodiscard]] const RunSettings& usualSettings(const LabRun& run) const;
+    static QStringList conditions(const LabRun& run, const Scenario& usual);
+    static QStringList faults(const LabRun& run, const Scenario& usual);
+    static QString phrase(const LabRun& run, const std::string& key);
     static QString speeds(const Scenario& scenario);
 
     std::vector<LabRunPtr> m_runs;
-    std::vector<const RunSettings*> m_settings;
-    std::vector<std::string> m_differingKeys;
+    /// By the name of the experiment, its data and the protocol. It is filled as needed.
+    mutable std::map<std::array<std::string, 3>, RunSettings> m_usualSettings;
 };
 
 }  // namespace gossip::ui

@@ -2,7 +2,6 @@
 #include "ui/lab/session/run_history.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/lab/session/run_colors.h"
 #include "ui/lab/session/run_store.h"
 
 #include <QDir>
@@ -49,12 +48,23 @@ bool deservesRow(const LabRun& later, const LabRun& earlier)
     return later.totals().timeS >= earlier.totals().timeS;
 }
 
-void copyRowLabel(const LabRun& from, LabRun& to)
+void copyRowLabel(const RunRow& from, RunRow& to)
 {
-    to.number = from.number;
-    to.name = from.name;
-    to.color = from.color;
-    to.isChecked = from.isChecked;
+    to = from;
+}
+
+/// Leaves \p run its shade unless one of the \p listed runs that can be drawn with it has the same.
+void chooseShadeAmong(LabRun& run, const std::vector<LabRunPtr>& listed)
+{
+    std::vector<report::Color> taken;
+    for (auto other = listed.rbegin(); other != listed.rend() && std::ssize(taken) + 1 < kMaxDrawnRuns; ++other) {
+        if (other->get() != &run && (*other)->isChecked && (*other)->dataKey() == run.dataKey()) {
+            taken.push_back((*other)->color);
+        }
+    }
+    if (std::ranges::count(taken, run.color) > 0) {
+        run.color = report::freeShadeOf(run.color.role, taken);
+    }
 }
 
 }  // namespace
@@ -82,8 +92,12 @@ void RunHistory::addRestored(const std::vector<std::shared_ptr<LabRun>>& restore
             continue;
         }
         if (rows.empty() || rows.back()->number != run->number) {
+            if (run->isChecked) {  // Earlier releases stored no shades.
+                chooseShadeAmong(editable(run), rows);
+            }
             rows.push_back(run);
         } else if (deservesRow(*run, *rows.back())) {
+            editable(run).color = rows.back()->color;
             m_repeats.push_back(std::exchange(rows.back(), run));
         } else {
             m_repeats.push_back(run);
@@ -162,16 +176,21 @@ void RunHistory::append(const std::shared_ptr<LabRun>& run)
     // The entry may come from another window, or from an earlier start whose runs are still being read.
     const bool hasLabel = m_isTemporary ? earlier != known.end() : readStoredLabel(*run);
     run->isChecked = true;
-    if (!hasLabel) {
-        giveOwnRow(*run);
+    if (run->engine && !run->isRival) {
+        makeRoomFor(*run);
     }
+    if (!hasLabel) {
+        run->number = nextNumber();
+    }
+    chooseShadeAmong(*run, m_runs);
     m_runs.push_back(run);
-    store(*run);
+    store({run});
     freeOldEngines();
 }
 
 void RunHistory::appendRival(const std::shared_ptr<LabRun>& run)
 {
+    run->isRival = true;
     const auto isRepeated = [&run](const LabRunPtr& other) {
         return other->summary && other->totals().version == kResultVersion && hasSameSetup(*other, *run);
     };
@@ -184,8 +203,9 @@ void RunHistory::appendRival(const std::shared_ptr<LabRun>& run)
     std::rotate(found, found + 1, m_runs.end());
     exchangeInRow(m_runs.back(), run);
     run->isChecked = true;
-    chooseColor(*run);
-    store(*run);
+    run->isRival = true;  // The row may be that of a run without a race.
+    chooseShadeAmong(*run, m_runs);
+    store({run});
     freeOldEngines();
 }
 
@@ -195,34 +215,30 @@ void RunHistory::replaceStep(const LabRunPtr& run)
     m_runs.push_back(run);
 }
 
-/// If all colors are in use, the oldest run on the same data is unchecked, so that the charts stay legible.
-void RunHistory::giveOwnRow(LabRun& run)
+int RunHistory::nextNumber() const
 {
     int highest = m_isTemporary ? 0 : highestStoredRunNumber();
     for (const LabRunPtr& other : m_runs) {
         highest = std::max(highest, other->number);
     }
-    run.number = highest + 1;
-    std::vector<LabRunPtr> drawn = runsOn(run.dataKey());
-    std::erase_if(drawn, [&run](const LabRunPtr& other) { return !other->isChecked || other.get() == &run; });
-    if (drawn.size() >= kRunColors.size()) {
-        editLabel(drawn.front(), [](LabRun& oldest) { oldest.isChecked = false; });
-    }
-    chooseColor(run);
+    return highest + 1;
 }
 
-/// Leaves \p run its color unless another run that is drawn with it has the same. It then gets the rarest one.
-void RunHistory::chooseColor(LabRun& run) const
+/// Unchecks the runs on the data of \p started, except the one before it and those that the user has checked.
+void RunHistory::makeRoomFor(const LabRun& started)
 {
-    const std::vector<LabRunPtr> others = runsOn(run.dataKey());
-    const auto usesOf = [&](report::ColorRole color) {
-        return std::ranges::count_if(others, [&](const LabRunPtr& other) {
-            return other.get() != &run && other->isChecked && other->color == color;
-        });
-    };
-    if (usesOf(run.color) > 0) {
-        run.color = *std::ranges::min_element(kRunColors, {}, usesOf);
+    std::vector<LabRunPtr> earlier = runsOn(started.dataKey());
+    const auto before = std::ranges::find(earlier.rbegin(), earlier.rend(), false, &LabRun::isRival);
+    if (before != earlier.rend()) {
+        earlier.erase(std::prev(before.base()));
     }
+    uncheckUnlessPinned(std::move(earlier));
+}
+
+void RunHistory::uncheckUnlessPinned(std::vector<LabRunPtr> rows)
+{
+    std::erase_if(rows, [](const LabRunPtr& run) { return !run->isChecked; });
+    editLabels(rows, [](LabRun& run) { run.isChecked = run.isPinned; });
 }
 
 /// The pointers are taken by value because they may be elements of the lists that change.
@@ -264,8 +280,11 @@ void RunHistory::review(const LabRunPtr& run)
         copyRowLabel(*run, editable(best));
         m_runs.insert(std::ranges::upper_bound(m_runs, best->number, {}, &LabRun::number), best);
         editable(run).name.clear();
-        giveOwnRow(editable(run));
-        store(*run);
+        editable(run).isPinned = false;
+        editable(run).number = nextNumber();
+        store({run});
+        uncheckUnlessPinned({best});
+        editLabels({run}, [this](LabRun& edited) { chooseShadeAmong(edited, m_runs); });
         Q_EMIT changed();
     } else if (run->summary && !deservesRow(*run, *best)) {
         exchangeInRow(run, best);
@@ -301,32 +320,32 @@ void RunHistory::forgetTemporaryIf(const std::function<bool(const LabRun&)>& sho
 
 void RunHistory::setChecked(const std::vector<LabRunPtr>& rows, bool isChecked)
 {
-    for (const LabRunPtr& run : rows) {
-        editLabel(run, [this, isChecked](LabRun& edited) {
-            edited.isChecked = isChecked;
-            if (isChecked) {
-                chooseColor(edited);
-            }
-        });
-    }
+    editLabels(rows, [this, isChecked](LabRun& edited) {
+        edited.isChecked = isChecked;
+        edited.isPinned = isChecked;
+        if (isChecked) {
+            chooseShadeAmong(edited, m_runs);
+        }
+    });
     Q_EMIT changed();
 }
 
 void RunHistory::rename(const LabRunPtr& run, const QString& name)
 {
-    editLabel(run, [&name](LabRun& edited) { edited.name = name.simplified(); });
+    editLabels({run}, [&name](LabRun& edited) { edited.name = name.simplified(); });
     Q_EMIT changed();
 }
 
 void RunHistory::remove(const std::vector<LabRunPtr>& rows)
 {
-    for (const LabRunPtr& run : withRepeats(rows)) {
+    const std::vector<LabRunPtr> removed = withRepeats(rows);
+    unstoreRuns(removed);
+    for (const LabRunPtr& run : removed) {
         std::erase(m_runs, run);
         std::erase(m_repeats, run);
         if (run == m_selected) {
             m_selected.reset();
         }
-        unstoreRun(*run);
         if (!run->ownsFolder) {
             continue;
         }
@@ -344,24 +363,27 @@ void RunHistory::remove(const std::vector<LabRunPtr>& rows)
 // --- Files ---
 
 /// Begins with the stored label, so that what another window has changed stays, and what it has removed stays removed.
-void RunHistory::editLabel(const LabRunPtr& run, const std::function<void(LabRun&)>& edit)
+void RunHistory::editLabels(const std::vector<LabRunPtr>& rows, const std::function<void(LabRun&)>& edit)
 {
-    const bool isStored = !m_isTemporary && readStoredLabel(editable(run));
-    edit(editable(run));
-    if (isStored) {
-        store(*run);
+    std::vector<LabRunPtr> stored;
+    for (const LabRunPtr& run : rows) {
+        if (!m_isTemporary && readStoredLabel(editable(run))) {
+            stored.push_back(run);
+        }
+        edit(editable(run));
     }
+    store(stored);
 }
 
-void RunHistory::store(const LabRun& run) const
+void RunHistory::store(const std::vector<LabRunPtr>& rows) const
 {
-    if (m_isTemporary) {
+    if (m_isTemporary || rows.empty()) {
         return;
     }
-    storeRun(run);
+    storeRuns(rows);
     for (const LabRunPtr& repeat : m_repeats) {
-        if (repeat->number == run.number) {
-            copyRowLabel(run, editable(repeat));
+        if (const auto row = std::ranges::find(rows, repeat->number, &LabRun::number); row != rows.end()) {
+            copyRowLabel(**row, editable(repeat));
         }
     }
 }

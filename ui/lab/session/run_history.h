@@ -37,7 +37,8 @@ public:
     /// Returns the size of the folders that remove() would delete for \p rows.
     [[nodiscard]] std::uint64_t diskBytes(const std::vector<LabRunPtr>& rows) const;
 
-    /// Gives \p run a number and a color, and appends it. If the list has a run of the same folder, it takes its place.
+    /// Gives \p run a number and a shade, and appends it. If the list has a run of the same folder, it takes its place.
+    /// A run that starts unchecks the others on its data, except the one before it and those that the user has checked.
     void append(const std::shared_ptr<LabRun>& run);
     /// Like append(), but if an earlier run had the same settings, \p run takes its row.
     void appendRival(const std::shared_ptr<LabRun>& run);
@@ -69,13 +70,14 @@ Q_SIGNALS:
 
 private:
     void addRestored(const std::vector<std::shared_ptr<LabRun>>& restored);
-    void giveOwnRow(LabRun& run);
-    void chooseColor(LabRun& run) const;
+    [[nodiscard]] int nextNumber() const;
+    void makeRoomFor(const LabRun& started);
+    void uncheckUnlessPinned(std::vector<LabRunPtr> rows);
     void exchangeInRow(LabRunPtr leaving, LabRunPtr entering);
     void freeOldEngines();
     void measureFolder(const LabRunPtr& run);
-    void editLabel(const LabRunPtr& run, const std::function<void(LabRun&)>& edit);
-    void store(const LabRun& run) const;
+    void editLabels(const std::vector<LabRunPtr>& rows, const std::function<void(LabRun&)>& edit);
+    void store(const std::vector<LabRunPtr>& rows) const;
     [[nodiscard]] std::vector<LabRunPtr> withRepeats(std::vector<LabRunPtr> rows) const;
 
     std::vector<LabRunPtr> m_runs;

@@ -49,6 +49,7 @@ std::shared_ptr<LabRun> RunRecorder::makeRun(const RunSource& source, const Sour
     run->document = source.document();
     run->dataset = source.dataset();
     run->scenario = started.scenario;
+    run->color = report::colorRoleOf(started.scenario.protocol.id);
     run->folder = started.folder;
     run->engine = started.engine;
     run->ownsFolder = started.isNew && !m_history.isTemporary();
@@ -66,14 +67,6 @@ void RunRecorder::pairAsOpponents(const std::shared_ptr<LabRun>& first, const st
     second->raceNotes = first->raceNotes;
     first->opponent = second;
     second->opponent = first;
-    if (m_lesson.isActive() || !m_history.isTemporary()) {
-        return;  // The runs have the colors of their steps or rows.
-    }
-    // In the demo, gossip keeps the primary color, as in reports.
-    const bool isOnlySecondGossip = isGossip(second->scenario.protocol.id) && !isGossip(first->scenario.protocol.id);
-    if (isOnlySecondGossip) {
-        std::swap(first->color, second->color);
-    }
 }
 
 bool RunRecorder::isRecording(const LabRunPtr& run) const

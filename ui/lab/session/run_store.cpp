@@ -4,7 +4,6 @@
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_json.h"
 #include "ui/common/stored_settings.h"
-#include "ui/lab/session/run_colors.h"
 #include "ui/lab/session/sources/run_replay.h"
 #include "ui/lab/session/sources/saved_source.h"
 
@@ -26,8 +25,10 @@ constexpr QLatin1String kFolderField("folder");
 constexpr QLatin1String kOwnsFolderField("owns folder");
 constexpr QLatin1String kNumberField("number");
 constexpr QLatin1String kNameField("name");
-constexpr QLatin1String kColorField("color");
+constexpr QLatin1String kShadeField("shade");
 constexpr QLatin1String kCheckedField("checked");
+constexpr QLatin1String kPinnedField("pinned");
+constexpr QLatin1String kRivalField("rival");
 constexpr QLatin1String kRuleNumberField("rule number");
 constexpr QLatin1String kRuleFileField("rule file");
 
@@ -65,8 +66,28 @@ void takeLabelOfEntry(const QVariantMap& entry, LabRun& run)
     run.ownsFolder = entry[kOwnsFolderField].toBool();
     run.number = entry[kNumberField].toInt();
     run.name = entry[kNameField].toString();
-    run.color = kRunColors[entry[kColorField].toUInt() % kRunColors.size()];
+    run.color.shade = int(entry.value(kShadeField, run.color.shade).toUInt() % unsigned(report::kLineStyles));
     run.isChecked = entry[kCheckedField].toBool();
+    run.isPinned = entry[kPinnedField].toBool();
+    run.isRival = entry[kRivalField].toBool();
+}
+
+QVariantMap entryFieldsOf(const RunRow& row)
+{
+    return {{kNumberField, row.number},     {kNameField, row.name},       {kShadeField, row.color.shade},
+            {kCheckedField, row.isChecked}, {kPinnedField, row.isPinned}, {kRivalField, row.isRival}};
+}
+
+QVariantMap entryOfRun(const LabRun& run)
+{
+    QVariantMap entry = entryFieldsOf(run);
+    entry[kFolderField] = run.folder;
+    entry[kOwnsFolderField] = run.ownsFolder;
+    if (run.rule) {
+        entry[kRuleNumberField] = run.rule->number;
+        entry[kRuleFileField] = run.rule->file;
+    }
+    return entry;
 }
 
 std::string nativeFolderOf(const LabRun& run)
@@ -87,6 +108,7 @@ std::shared_ptr<LabRun> readStoredRun(const QVariantMap& entry)
     }
     run->document = *document;
     run->scenario = document->scenario();
+    run->color = report::colorRoleOf(run->scenario.protocol.id);
     takeLabelOfEntry(entry, *run);
     if (run->scenario.protocol.id == kRuleId) {
         run->rule = {run->scenario.protocol.script, entry[kRuleNumberField].toInt(), entry[kRuleFileField].toString()};
@@ -110,26 +132,21 @@ std::shared_ptr<LabRun> readStoredRun(const QVariantMap& entry)
 
 }  // namespace
 
-void storeRun(const LabRun& run)
+void storeRuns(const std::vector<LabRunPtr>& runs)
 {
-    const auto colorIndex = std::ranges::find(kRunColors, run.color) - kRunColors.begin();
-    const QVariantMap label = {{kNameField, run.name}, {kColorField, int(colorIndex)}, {kCheckedField, run.isChecked}};
-    QVariantMap entry = {{kFolderField, run.folder}, {kOwnsFolderField, run.ownsFolder}, {kNumberField, run.number}};
-    entry.insert(label);
-    if (run.rule) {
-        entry[kRuleNumberField] = run.rule->number;
-        entry[kRuleFileField] = run.rule->file;
-    }
     const std::vector<QVariantMap> earlier = storedRunEntries();
     StoredSettings settings;
     // After a restart, any run of a row may be the one that it shows, also one that another window has added.
     for (QVariantMap other : earlier) {
-        if (other[kNumberField].toInt() == run.number) {
-            other.insert(label);
+        const auto row = std::ranges::find(runs, other[kNumberField].toInt(), &LabRun::number);
+        if (row != runs.end()) {
+            other.insert(entryFieldsOf(**row));
             settings.setValue(entryKeyOf(other[kFolderField].toString()), other);
         }
     }
-    settings.setValue(entryKeyOf(run.folder), entry);
+    for (const LabRunPtr& run : runs) {
+        settings.setValue(entryKeyOf(run->folder), entryOfRun(*run));
+    }
 }
 
 bool readStoredLabel(LabRun& run)
@@ -143,9 +160,12 @@ bool readStoredLabel(LabRun& run)
     return true;
 }
 
-void unstoreRun(const LabRun& run)
+void unstoreRuns(const std::vector<LabRunPtr>& runs)
 {
-    StoredSettings().remove(entryKeyOf(run.folder));
+    StoredSettings settings;
+    for (const LabRunPtr& run : runs) {
+        settings.remove(entryKeyOf(run->folder));
+    }
 }
 
 int highestStoredRunNumber()

@@ -11,19 +11,19 @@
 #include <vector>
 
 /// Keeps the Lab's list of runs across starts of the program. The application settings hold one entry per run, with its
-/// folder and with what the user sees of it: number, name, color and check mark. Everything else is read from the
-/// folder. An entry is written when its run starts, so a kill loses none. Several windows share the entries.
+/// folder and its RunRow. Everything else is read from the folder. An entry is written when its run starts, so a kill
+/// loses none. Several windows share the entries.
 ///
 /// Threading: the functions may be called from any thread. All but the first four can block for seconds.
 namespace gossip::ui {
 
-/// Adds or replaces the entry for the folder of \p run. The other runs of its row, which have its number, get its name,
-/// color and check mark.
-void storeRun(const LabRun& run);
-/// Gives \p run the number, name, color and check mark of its entry, which another window may have changed, and whether
-/// it owns its folder. Returns false if it has no entry.
+/// Adds or replaces the entries for the folders of \p runs, and writes the settings once. The other runs of their rows,
+/// which have their numbers, get the same RunRow.
+void storeRuns(const std::vector<LabRunPtr>& runs);
+/// Gives \p run the RunRow of its entry, which another window may have changed, and whether it owns its folder. Returns
+/// false if it has no entry.
 bool readStoredLabel(LabRun& run);
-void unstoreRun(const LabRun& run);
+void unstoreRuns(const std::vector<LabRunPtr>& runs);
 int highestStoredRunNumber();  ///< It is 0 if there are no entries.
 
 /// Returns the stored runs in the order of their numbers. Most are LabRun::awaitsCurves. A run is left out if its

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_texts.h"
 
+#include "engine/core/spec/site_conditions.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/run_result.h"
 #include "engine/run/evaluation_interval.h"
@@ -22,19 +24,45 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow each other faster are one movement.
+constexpr double kSliderMovementS = 1.5;  // Changes of the controls that follow each other faster are one movement.
 constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
-
-/// A slider's network command sets only one of the two losses, latency and bandwidth, so three tell all four apart.
-bool changesSameSetting(const Intervention& a, const Intervention& b)
-{
-    return a.kind == b.kind && a.packetLoss.has_value() == b.packetLoss.has_value() &&
-           a.loss.has_value() == b.loss.has_value() && a.latencyMs.has_value() == b.latencyMs.has_value();
-}
 
 bool continuesMovement(const Intervention& change, const Intervention& later)
 {
-    return changesSameSetting(change, later) && later.atS - change.atS < kSliderMovementS;
+    const bool hasSameTarget =
+        change.kind == later.kind && change.site == later.site && change.workers == later.workers;
+    return isSetting(change) && isSetting(later) && hasSameTarget && later.atS - change.atS < kSliderMovementS;
+}
+
+/// Returns \p later with the values of \p earlier that it does not set itself.
+Intervention withEarlierValues(Intervention later, const Intervention& earlier)
+{
+    for (const auto value : {&Intervention::latencyMs, &Intervention::jitterMs, &Intervention::bandwidthMbps,
+                             &Intervention::packetLoss, &Intervention::loss, &Intervention::dropouts}) {
+        if (!(later.*value)) {
+            later.*value = earlier.*value;
+        }
+    }
+    if (!later.pc) {
+        later.pc = earlier.pc;
+    }
+    return later;
+}
+
+/// Joins the steps of each movement of the controls into its last one.
+std::vector<Intervention> withMovementsJoined(const std::vector<Intervention>& all)
+{
+    std::vector<Intervention> joined;
+    for (Intervention next : all) {
+        const auto moved =
+            std::ranges::find_if(joined, [&next](const Intervention& each) { return continuesMovement(each, next); });
+        if (moved != joined.end()) {
+            next = withEarlierValues(next, *moved);
+            joined.erase(moved);
+        }
+        joined.push_back(next);
+    }
+    return joined;
 }
 
 bool isAtStandstill(const RunStatus& status)
@@ -179,22 +207,69 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
     return tr("%1 workers").arg(workers.size());
 }
 
+QString RunTexts::atSite(const Scenario& scenario, const std::string& site, const QString& text)
+{
+    const std::vector<int> workers = workersOfSite(scenario.workers, site);
+    const bool isOneWorker = workers.size() == 1 && sitesOfWorker(scenario.workers, workers.front()).size() <= 1;
+    return tr("%1: %2").arg(isOneWorker ? workerTitle(scenario, workers.front()) : siteText(site), text);
+}
+
+/// Names the kind of link that \p change sets, or else its single values.
+QStringList RunTexts::changedLinkWords(const Intervention& change)
+{
+    if (change.latencyMs && change.bandwidthMbps && change.packetLoss) {
+        if (const LinkKind* kind = linkKindOf({*change.latencyMs, *change.bandwidthMbps, *change.packetLoss})) {
+            return {engineText(LocalizedText{kind->label, {}})};
+        }
+    }
+    QStringList words;
+    if (change.latencyMs) {
+        words << latency(*change.latencyMs);
+    }
+    if (change.packetLoss) {
+        words << packetLoss(*change.packetLoss);
+    }
+    if (change.bandwidthMbps) {
+        words << bandwidth(*change.bandwidthMbps);
+    }
+    return words;
+}
+
+/// Names the values that \p change gives to a link or a PC. It is empty if there are none.
+QString RunTexts::changedConditions(const Intervention& change)
+{
+    QStringList words = changedLinkWords(change);
+    if (change.loss) {
+        words << droppedMessages(*change.loss);
+    }
+    const SiteConditions conditions{.dropouts = change.dropouts.value_or(0.0),
+                                    .pc = change.pc.value_or(PcKind::alwaysOn)};
+    SiteConditions unmentioned;
+    if (words.isEmpty()) {  // The end of dropouts or of a poor PC is then all that there is to say.
+        unmentioned.dropouts = change.dropouts == 0.0 ? kMaxFaultShare : 0.0;
+        unmentioned.pc = change.pc == PcKind::alwaysOn ? PcKind::slow : PcKind::alwaysOn;
+    }
+    if (conditions != unmentioned) {
+        words << engineText(conditionsLabel(conditions, unmentioned));
+    }
+    return words.join(tr(", ", "between the differences of a run"));
+}
+
 QString RunTexts::markLabel(const Intervention& intervention, const Scenario& scenario)
 {
     if (intervention.kind == InterventionKind::probability) {
         return tr("p = %1").arg(compactPercentText(intervention.probability));
     }
-    if (intervention.kind == InterventionKind::network && intervention.packetLoss) {
-        return packetLoss(*intervention.packetLoss);
-    }
-    if (intervention.kind == InterventionKind::network && intervention.loss) {
-        return droppedMessages(*intervention.loss);
-    }
-    if (intervention.kind == InterventionKind::network && intervention.latencyMs) {
-        return latency(*intervention.latencyMs);
-    }
-    if (intervention.kind == InterventionKind::network && intervention.bandwidthMbps) {
-        return bandwidth(*intervention.bandwidthMbps);
+    if (const QString values = changedConditions(intervention); !values.isEmpty()) {
+        if (intervention.kind == InterventionKind::network) {
+            return values;
+        }
+        if (intervention.kind == InterventionKind::site) {
+            return atSite(scenario, intervention.site, values);
+        }
+        if (intervention.workers.size() == 1 && intervention.workers.front() != kServerReplica) {
+            return tr("%1: %2").arg(names(scenario, intervention.workers), values);
+        }
     }
     if (intervention.kind == InterventionKind::partition && intervention.groups.size() == 2) {
         const bool isFirstSmaller = intervention.groups.front().size() < intervention.groups.back().size();
@@ -221,20 +296,21 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
     std::vector<RunMark> found;
     const RunStatus& status = run.latest().status;
     const std::vector<InterventionInstance> all = run.interventions();
+    std::vector<Intervention> settings;
     for (auto each = all.begin(); each != all.end(); ++each) {
         const Intervention& intervention = each->intervention;
-        const auto follows = [&intervention](const InterventionInstance& later) {
-            return continuesMovement(intervention, later.intervention);
-        };
         const bool isRealOutage = each - all.begin() >= std::ssize(status.interventions->all());
         if (isRealOutage && intervention.kind == InterventionKind::crash) {
             found.push_back({intervention.atS, std::min(each->untilS(), status.timeS), outageLabel(intervention, run)});
-        } else if (!isSetting(intervention)) {
+        } else if (isSetting(intervention)) {
+            settings.push_back(intervention);
+        } else if (!intervention.isRandom) {
             found.push_back(
                 {intervention.atS, std::min(each->untilS(), status.timeS), markLabel(intervention, run.scenario)});
-        } else if (std::none_of(each + 1, all.end(), follows)) {
-            found.push_back({intervention.atS, std::nullopt, markLabel(intervention, run.scenario)});
         }
+    }
+    for (const Intervention& setting : withMovementsJoined(settings)) {
+        found.push_back({setting.atS, std::nullopt, markLabel(setting, run.scenario)});
     }
     std::ranges::stable_sort(found, {}, &RunMark::fromS);
     return withOverlapsJoined(found);
@@ -308,12 +384,9 @@ QString RunTexts::evaluationTime(const LabRun& run, double timeS)
 QStringList RunTexts::faultLabels(const Scenario& scenario)
 {
     QStringList labels;
-    const std::vector<Intervention>& all = scenario.interventions;
-    for (auto each = all.begin(); each != all.end(); ++each) {
-        const auto follows = [each](const Intervention& later) { return continuesMovement(*each, later); };
-        if (!isSetting(*each) || std::none_of(each + 1, all.end(), follows)) {
-            labels << markLabel(*each, scenario);
-        }
+    for (const Intervention& each : withMovementsJoined(scenario.interventions)) {
+        const QString label = markLabel(each, scenario);
+        labels << (isSetting(each) ? tr("%1 from %2").arg(label, secondsText(each.atS, 1.0)) : label);
     }
     return labels;
 }
@@ -436,7 +509,9 @@ QStringList RunTexts::notes(const LabRun& run)
         sentences << engineText(note);
     }
     if (hasPlainResult(run) && run.longestStandstillS() > kNotableStandstillS) {
-        sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
+        // Workers that are down do not count as waiting.
+        const double totalS = std::max(run.longestStandstillS(), run.shareWaited.value_or(0.0) * run.totals().timeS);
+        sentences << tr("Training stood still for %1 in all.").arg(secondsText(totalS, 1.0));
     }
     return sentences;
 }

@@ -25,7 +25,7 @@ class RunTexts {
     Q_DECLARE_TR_FUNCTIONS(RunTexts)
 public:
     /// Returns the faults and the changes of settings, in order. Of the steps of one slider movement, only the last
-    /// counts.
+    /// counts. Random faults are left out.
     static std::vector<RunMark> marks(const LabRun& run);
     /// Names the settings in which \p scenario differs from \p experiment, apart from the keys in \p ignored.
     static QStringList settingDifferences(const Scenario& scenario, const Scenario& experiment,
@@ -34,7 +34,8 @@ public:
     static QString protocolName(const std::string& id);
     /// Formats the time of an evaluation of \p run, no more precisely than the evaluations follow each other.
     static QString evaluationTime(const LabRun& run, double timeS);
-    /// Names the faults and the changes of settings that \p scenario schedules, as marks() would.
+    /// Names the faults and the changes of settings that \p scenario schedules, as marks() would. A change has its
+    /// time.
     static QStringList faultLabels(const Scenario& scenario);
     /// Names one setting with its value, such as "p = 10 %" or "Batch size: 32".
     static QString settingText(const Scenario& scenario, const std::string& key);
@@ -59,6 +60,8 @@ public:
     static QString state(const LabRun& run);
     /// Returns the name of a replica for a heading, such as "Factory A", "Worker 3" or "Server".
     static QString replicaTitle(const Scenario& scenario, int replica);
+    /// Puts the title of \p site, which is one of allSites(), before \p text.
+    static QString atSite(const Scenario& scenario, const std::string& site, const QString& text);
     /// Describes the workers and their links, such as "6 workers, 30 ms, 1 % packet loss".
     static QString network(const Scenario& scenario);
 
@@ -82,6 +85,8 @@ private:
     static QString packetLoss(double share);
     static QString droppedMessages(double share);
     static QString protocolKind(const std::string& id);
+    static QStringList changedLinkWords(const Intervention& change);
+    static QString changedConditions(const Intervention& change);
     static QString markLabel(const Intervention& intervention, const Scenario& scenario);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/lab/session/series_buffer.h"
+#include "ui/lab/session/measurements/series_buffer.h"
 
 #include <algorithm>
 #include <cmath>

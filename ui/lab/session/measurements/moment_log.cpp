@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/lab/session/moment_log.h"
+#include "ui/lab/session/measurements/moment_log.h"
 
 #include <algorithm>
 
