@@ -215,12 +215,14 @@ void TestTestedWorkers::onlyTheDefaultIntervalOfALiveRunDependsOnTheCost()
     QCOMPARE(evaluationIntervalS(scenario, latest, 0.16), 0.1);
 }
 
-/// The budget relates the run's own measurements to each other, so it holds however fast or busy the PC is.
+/// The budget relates the run's own measurements to each other, so it holds however fast or busy the PC is. The run
+/// has no target, whose checks are exempt.
 void TestTestedWorkers::liveEvaluationsKeepWithinTheirBudget()
 {
     const Scenario scenario =
-        scenarioFrom(kSixtyFourWorkers, {"clock=live", "model.id=lenet5", "workers.count=8", "workers.step_ms=0",
-                                         "evaluation.every_s=0", "evaluation.samples=200", "stop.seconds=3600"});
+        scenarioFrom(kSixtyFourWorkers,
+                     {"clock=live", "model.id=lenet5", "workers.count=8", "workers.step_ms=0", "evaluation.every_s=0",
+                      "evaluation.samples=200", "evaluation.goal=0", "stop.seconds=3600"});
     const std::unique_ptr<RunEngine> engine =
         std::move(*RunEngine::create(scenario, stripes(), {.folder = {}, .threads = 1}));
     std::vector<double> begunS;
