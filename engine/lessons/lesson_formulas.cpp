@@ -103,6 +103,9 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         const double n = scenario.workers.count;
         const double stepS = 1e-3 * scenario.workers.stepMs;
         LessonMetrics values;
+        if (!scenario.sites.empty() || scenario.pc.kind != PcKind::alwaysOn || scenario.network.dropouts > 0.0) {
+            return values;  // The formulas know only workers that are alike, and no random faults.
+        }
         if (contraction && scenario.interventions.empty()) {
             values[lessons::kDifferencesLeft] = std::pow(*contraction, timeS / stepS);
         }

@@ -526,7 +526,7 @@ void RunEngine::stopLocally()
     const Lock lock(m_mutex);
     // A run that has reached its end here is left to finish. On several PCs, it is marked all the same, because
     // DistributedSession::abandon() may have ended it, which would otherwise be reported as a reached target. The mark
-    // does not shorten the final evaluation there; see Recorder::canEndBriefly().
+    // does not shorten the final evaluation there; see RecordScorer::canEndBriefly().
     if (m_scheduler->endReason() == EndReason::none || m_setup.scenario.clock == Clock::distributed) {
         markAsStopped();
     }

@@ -141,7 +141,7 @@ Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
         return bestParameters();
     }
     if (choice.worker == ModelChoice::kBeforeLoss) {
-        const std::optional<LastCompleteModel::Kept> kept = m_recorder.lastComplete().beforeLoss();
+        const std::optional<LastCompleteModel::Kept> kept = m_recorder.kept().lastComplete.beforeLoss();
         if (!kept) {
             return noModelBeforeLossError();
         }
@@ -158,7 +158,7 @@ Result<FlatArray> RunModels::bestParameters() const
     if (!m_recorder.usesValidation()) {
         return noBestModelError();
     }
-    const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
+    const std::shared_ptr<const BestModel::Scored> best = m_recorder.kept().best.get();
     if (!best) {
         return error(GOSSIP_TEXT("Nothing has been evaluated yet, so there is no best model."));
     }
@@ -305,8 +305,9 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
 
     // The missing sites belong to the output model.
     model.origin.missingSites.clear();
-    if (m_recorder.isPastBest()) {
-        GOSSIP_TRY(saveWithScript(withParameters(model, {}, m_recorder.best()->parameters), "best.onnx", folder));
+    if (m_recorder.kept().best.isPast()) {
+        GOSSIP_TRY(
+            saveWithScript(withParameters(model, {}, m_recorder.kept().best.get()->parameters), "best.onnx", folder));
     }
     if (models.beforeLoss) {
         GOSSIP_TRY_ASSIGN(const FlatArray kept, parametersOf({ModelChoice::kBeforeLoss}));

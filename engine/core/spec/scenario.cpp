@@ -41,8 +41,8 @@ std::string Scenario::workerName(int worker) const
     if (hasName) {
         return workers.names[std::size_t(worker)];
     }
-    const std::vector<std::string> sites = sitesOfWorker(workers, worker);
-    return sites.size() > 1 ? nameAfterSites(sites) : std::to_string(worker);
+    const std::vector<std::string> held = sitesOfWorker(workers, worker);
+    return held.size() > 1 ? nameAfterSites(held) : std::to_string(worker);
 }
 
 std::string clockName(Clock clock)

@@ -6,6 +6,7 @@ The real PCs are processes in network namespaces, on the switch of lan.py. Resul
 The three conditions take about 25 minutes on an idle computer, and the chart needs Matplotlib.
 """
 import argparse
+import contextlib
 import json
 import math
 import statistics
@@ -55,15 +56,18 @@ def card_rates(cluster, training, seconds):
             "leaders_card_mb_per_s": sum(size for ends, size in carried.items() if "L" in ends) / elapsed / 1e6}
 
 
-def real_runs(scenario, runs):
-    """Yields the summary of `scenario` for each list of settings in `runs`, over real TCP on links like those of the scenario.
+def hosts_of(scenario):
+    return {f"W{worker}": [worker] for worker in range(scenario["workers"]["count"])}
 
-    It adds the rates that the network cards have counted: between the PCs that train, and to and from the leader.
+
+@contextlib.contextmanager
+def linked_cluster(scenario):
+    """Yields a PC for each worker and one for a server, on links like those of `scenario` but without loss, and a leader.
+
     The leader only observes, over perfect links, so that its evaluations neither lag nor compete with the training.
     """
     network = scenario["network"]
-    hosts = {f"W{worker}": [worker] for worker in range(scenario["workers"]["count"])}
-    with lan.Cluster(["L", *hosts, "S"], lines=True) as cluster:
+    with lan.Cluster(["L", *hosts_of(scenario), "S"], lines=True) as cluster:
         switch = cluster.switch
         switch.observers = {"L"}
         switch.delay, switch.mbps = network["latency_ms"] / 1000, network["bandwidth_mbps"]
@@ -77,17 +81,32 @@ def real_runs(scenario, runs):
             cluster.says(pc, "Joined")
         time.sleep(2 + 40 * switch.delay)
         cluster.kill("L")
+        yield cluster
+
+
+def begin_run(cluster, scenario, settings, out):
+    """Returns the PCs that train, as soon as they have begun."""
+    hosts = hosts_of(scenario) | ({"S": ["server"]} if "protocol.id=easgd" in settings else {})
+    cluster.mark()
+    cluster.invite(scenario, *settings, f"nodes.hosts={json.dumps(hosts)}", out=out)
+    for pc in hosts_of(scenario):
+        cluster.says(pc, "Run began")
+    return hosts
+
+
+def real_runs(scenario, runs):
+    """Yields the summary of `scenario` for each list of settings in `runs`, over real TCP on links like those of the scenario.
+
+    It adds the rates that the network cards have counted: between the PCs that train, and to and from the leader.
+    """
+    with linked_cluster(scenario) as cluster:
         for number, settings in enumerate(runs):
-            server = {"S": ["server"]} if "protocol.id=easgd" in settings else {}
-            cluster.mark()
-            cluster.invite(scenario, *settings, f"nodes.hosts={json.dumps(hosts | server)}", out=f"run{number}")
-            for pc in hosts:
-                cluster.says(pc, "Run began")
-            switch.loss = network["packet_loss"]
-            cards = card_rates(cluster, hosts | server, scenario["stop"]["seconds"])
+            training = begin_run(cluster, scenario, settings, f"run{number}")
+            cluster.switch.loss = scenario["network"]["packet_loss"]
+            cards = card_rates(cluster, training, scenario["stop"]["seconds"])
             yield {**cluster.result(300), "cards": cards}
-            switch.loss = 0
-            time.sleep(30 * switch.delay)
+            cluster.switch.loss = 0
+            time.sleep(30 * cluster.switch.delay)
 
 
 def rates(steps, sent_bytes, seconds, time_to_target):

@@ -195,7 +195,17 @@ row("endless transfers", R"({"network": {"bandwidth_mbps": 1e-300}})",
 row("language", R"({"title": {"EN": "x"}})", "title.EN: unknown key; did you mean en? Valid keys are en, ja");
 row("faults are no list", R"({"faults": {}})", "faults: {} is not a list; put the values in square brackets");
 row("fault kind", R"({"faults": [{"kind": "fire"}]})",
-    "faults[0].kind: \"fire\" is not valid; it must be one of crash, rejoin, slow, partition, heal, link, network, corrupt, probability");
+    "faults[0].kind: \"fire\" is not valid; it must be one of crash, rejoin, slow, partition, heal, link, network, corrupt, probability, dropout, site");
+row("endless dropout", R"({"faults": [{"kind": "dropout", "workers": [0]}]})",
+    "faults[0].for_s: this key is required for a dropout fault");
+row("fault of an unknown site", R"({"workers": {"count": 2}, "faults": [{"kind": "site", "site": "C", "pc": "slow"}]})",
+    "faults[0].site: there is no site \"C\"; use one of 0, 1, or add it to workers.groups");
+row("unknown site", R"({"workers": {"count": 3, "groups": {"A": [0], "B": [1]}}, "sites": {"C": {"latency_ms": 5}}})",
+    "sites: there is no site \"C\"; use one of A, B, 2, or add it to workers.groups");
+row("share in percent", R"({"sites": {"0": {"dropouts": 10}}})",
+    "sites.0.dropouts: 10 is not a possible share of the time; write a fraction from 0 to 0.9, such as 0.1 for 10 %. For a lasting failure, schedule a fault");
+row("always switched off", R"({"pc": {"kind": "switched-off", "off_share": 1}})",
+    "pc.off_share: 1 is not a possible share of the time; write a fraction from 0 to 0.9, such as 0.1 for 10 %. For a lasting failure, schedule a fault");
 row("fault lacks a key", R"({"faults": [{"kind": "heal"}, {"kind": "slow", "workers": [0]}]})",
     "faults[1].factor: this key is required for a slow fault");
 row("another fault's key", R"({"faults": [{"kind": "crash", "workers": [0], "factor": 2}]})",
