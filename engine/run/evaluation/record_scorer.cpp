@@ -167,7 +167,7 @@ void RecordScorer::planSurvey(PendingRecord& pending) const
     }
 }
 
-bool RecordScorer::repeatIfTargetHingesOn(PendingRecord& pending, const metrics::TargetAccuracyMonitor& target)
+bool RecordScorer::repeatIfTargetHingesOn(PendingRecord& pending, const TargetAccuracyMonitor& target)
 {
     const auto split = m_usesValidation ? &PlannedModel::validation : &PlannedModel::test;
     const bool isEstimate = (m_usesValidation ? pending.validationSamples : pending.testSamples) != nullptr;

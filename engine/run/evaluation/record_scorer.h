@@ -29,7 +29,7 @@ public:
     /// Lets the scheduler's threads work on \p job, which should be done well within \p intervalS.
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
     /// Replaces the finished job of \p pending, and returns true, if the target would otherwise count on a few samples.
-    [[nodiscard]] bool repeatIfTargetHingesOn(PendingRecord& pending, const metrics::TargetAccuracyMonitor& target);
+    [[nodiscard]] bool repeatIfTargetHingesOn(PendingRecord& pending, const TargetAccuracyMonitor& target);
     /// Enters the results of the finished job of \p pending into its record.
     void complete(PendingRecord& pending);
     /// Returns the models that the final record scores, once complete() has had it.
