@@ -7,6 +7,7 @@
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 namespace gossip {
@@ -196,14 +197,25 @@ Result<Intervention> readIntervention(const Json& json, const std::string& path,
 }
 
 /// Returns the keys of an intervention in an event, which has its time and its kind elsewhere.
-ObjectFields<Intervention> eventInterventionFields(InterventionKind kind)
+ObjectFields<Intervention> makeEventFields(const InterventionKindInfo& info)
 {
     // Unlike a scheduled intervention, a command may put the server on one side of a partition.
     const auto sides = listOf(listOf(replicaFormat(kMaxWorkers - 1), kMaxWorkers), kMaxWorkers);
-    ObjectFields<Intervention> fields = interventionFields(interventionKindInfo(kind), {kMaxWorkers - 1, sides});
+    ObjectFields<Intervention> fields = interventionFields(info, {kMaxWorkers - 1, sides});
     std::erase_if(fields, [](const auto& field) { return field.key == "at_s" || field.key == "kind"; });
     fields.emplace_back("random", &Intervention::isRandom, numberIn<bool>(0, 1).omittedAt(false));
     return fields;
+}
+
+/// The keys are made once, because random faults bring thousands of events.
+const ObjectFields<Intervention>& eventInterventionFields(InterventionKind kind)
+{
+    static const std::vector<ObjectFields<Intervention>> byKind = [] {
+        std::vector<ObjectFields<Intervention>> all;
+        std::ranges::transform(interventionKinds(), std::back_inserter(all), makeEventFields);
+        return all;
+    }();
+    return byKind.at(std::size_t(kind));
 }
 
 }  // namespace

@@ -574,7 +574,7 @@ private Q_SLOTS:
 
     void everyExampleAsksAQuestionAndKeepsItsRival()
     {
-        QCOMPARE(labExamples().size(), std::size_t{7});
+        QCOMPARE(labExamples().size(), std::size_t{8});
         for (const ScenarioDocument& example : labExamples()) {
             user::choose(*m_page, "Example", scenarioTitle(example.scenario()));
             QVERIFY(shows(scenarioDescription(example.scenario())));

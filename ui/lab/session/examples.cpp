@@ -17,7 +17,8 @@ struct LabExample {
 };
 
 // resources/docs/results/examples.md tells how the rivals were chosen and tuned.
-constexpr std::array<LabExample, 7> kLabExamples{{{"lab-factories", "isolated"},
+constexpr std::array<LabExample, 8> kLabExamples{{{"lab-factories", "isolated"},
+                                                  {"lab-unstable-sites", "allreduce"},
                                                   {"lab-full-speed", ""},
                                                   {"playground", "isolated"},
                                                   {"lab-slow-pc", "allreduce"},
