@@ -20,8 +20,8 @@ Silence Silence::joinedWith(const Silence& other) const
 
 double silenceAfterDropoutS(double dropoutS)
 {
-    // Linux's retransmission timer begins at 0.2 s, and doubles.
-    for (const double retryS : {0.0, 0.2, 0.6, 1.4}) {
+    // Linux's retransmission timer begins at 0.2 s plus the round trip, for which 50 ms stand, and doubles.
+    for (const double retryS : {0.0, 0.25, 0.75, 1.75}) {
         if (dropoutS <= retryS) {
             return retryS;
         }

@@ -163,7 +163,7 @@ void TestRandomFaults::aShortDropoutDelaysMessagesInOrder_data()
     QTest::newRow("a transfer is under way") << R"(network={"latency_ms": 5, "bandwidth_mbps": 0.1})";
 }
 
-/// TCP tries again after 0.2, 0.6 and 1.4 s, so a dropout of 1 s holds the messages until the third attempt.
+/// TCP tries again after 0.25, 0.75 and 1.75 s, so a dropout of 1 s holds the messages until the third attempt.
 void TestRandomFaults::aShortDropoutDelaysMessagesInOrder()
 {
     QFETCH(QString, link);
@@ -175,8 +175,8 @@ void TestRandomFaults::aShortDropoutDelaysMessagesInOrder()
     const auto firstLate =
         std::ranges::find_if(delivered, [](const MessageTrace& each) { return each.arrivesS > 2.016; });
     QCOMPARE_LT(firstLate->sentS, 3.0);
-    QCOMPARE_GE(firstLate->arrivesS, 3.41);
-    QCOMPARE_LT(firstLate->arrivesS, 3.6);
+    QCOMPARE_GE(firstLate->arrivesS, 3.76);
+    QCOMPARE_LT(firstLate->arrivesS, 3.95);
     QCOMPARE(rig.group.network().totals().lost, std::uint64_t(0));
     for (int worker = 0; worker < 4; ++worker) {
         QCOMPARE(rig.stepsOf(worker), std::uint64_t(60));
