@@ -31,7 +31,7 @@ row("unknown key with a near one", R"({"workers": {"cuont": 3}})",
 row("unknown key", R"({"stop": {"whenever": 3}})",
     "stop.whenever: unknown key; valid keys are epochs, seconds, steps, target_accuracy");
 row("a path as a key", R"({"workload_options": {}, "stop.epochs": 1})",
-    "stop.epochs: unknown key; valid keys are schema_version, name, title, description, seed, workload, workload_options, dataset, model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, clock, stop, recording, evaluation, checkpoint, nodes");
+    "stop.epochs: unknown key; valid keys are schema_version, name, title, description, seed, workload, workload_options, dataset, model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, pc, sites, faults, clock, stop, recording, evaluation, checkpoint, nodes");
 row("section is no object", R"({"training": 3})", "training: 3 is not an object; put keys and values in braces");
 row("version", R"({"schema_version": 0})", "schema_version: 0 is out of range; it must be between 1 and 2");
 row("newer version", R"({"new_key": 1, "schema_version": 3})",
@@ -199,9 +199,9 @@ row("fault kind", R"({"faults": [{"kind": "fire"}]})",
 row("endless dropout", R"({"faults": [{"kind": "dropout", "workers": [0]}]})",
     "faults[0].for_s: this key is required for a dropout fault");
 row("fault of an unknown site", R"({"workers": {"count": 2}, "faults": [{"kind": "site", "site": "C", "pc": "slow"}]})",
-    "faults[0].site: there is no site \"C\"; use one of 0, 1, or add it to workers.groups");
+    "faults[0].site: there is no site \"C\"; use one of \"0\", \"1\", or add it to workers.groups");
 row("unknown site", R"({"workers": {"count": 3, "groups": {"A": [0], "B": [1]}}, "sites": {"C": {"latency_ms": 5}}})",
-    "sites: there is no site \"C\"; use one of A, B, 2, or add it to workers.groups");
+    "sites: there is no site \"C\"; use one of \"A\", \"B\", \"2\", or add it to workers.groups");
 row("share in percent", R"({"sites": {"0": {"dropouts": 10}}})",
     "sites.0.dropouts: 10 is not a possible share of the time; write a fraction from 0 to 0.9, such as 0.1 for 10 %. For a lasting failure, schedule a fault");
 row("always switched off", R"({"pc": {"kind": "switched-off", "off_share": 1}})",
