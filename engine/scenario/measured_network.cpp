@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/measured_network.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/format.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
@@ -56,25 +57,80 @@ void addStretchedTimes(Settings& settings, const Scenario& scenario, double fact
     }
 }
 
+double pingLossOf(double packetLoss)
+{
+    return 1.0 - (1.0 - packetLoss) * (1.0 - packetLoss);
+}
+
+/// Returns the value of `sites` with the links of \p network.
+std::string sitesWithLinksOf(const MeasuredNetwork& network, Scenario scenario)
+{
+    for (auto& [name, own] : scenario.sites) {
+        own = {.latencyMs = {}, .bandwidthMbps = {}, .packetLoss = {}, .dropouts = {}, .pc = own.pc};
+    }
+    for (const MeasuredSite& site : network.sites) {
+        if (workersOfSite(scenario.workers, site.name).empty()) {
+            continue;
+        }
+        SiteSpec& own = scenario.sites[site.name];
+        if (site.roundTripMs) {
+            own.latencyMs = *site.roundTripMs / 2.0;
+        }
+        if (site.pingLoss) {
+            own.packetLoss = std::round(shareOfEachOfTwo(*site.pingLoss) * 1e7) / 1e7;
+        }
+        own.bandwidthMbps = site.bandwidthMbps;
+        own.dropouts = site.dropouts;
+    }
+    return fieldValue(scenario, "sites");
+}
+
 }  // namespace
+
+double shareOfEachOfTwo(double share)
+{
+    return 1.0 - std::sqrt(1.0 - share);
+}
 
 MeasuredNetwork measuredNetworkOf(const Scenario& scenario)
 {
-    const double arriving = 1.0 - scenario.network.packetLoss;
     const WorkersSpec& workers = scenario.workers;
-    return {.roundTripMs = 2.0 * scenario.network.latencyMs,
-            .pingLoss = 1.0 - arriving * arriving,
-            .bandwidthMbps = scenario.network.bandwidthMbps,
-            .workers = workers.count,
-            .stepMs = givesStepTime(workers) ? workers.stepMs : scenario::defaultStepMs(Clock::simulated)};
+    MeasuredNetwork network{.roundTripMs = 2.0 * scenario.network.latencyMs,
+                            .pingLoss = pingLossOf(scenario.network.packetLoss),
+                            .bandwidthMbps = scenario.network.bandwidthMbps,
+                            .workers = workers.count,
+                            .stepMs =
+                                givesStepTime(workers) ? workers.stepMs : scenario::defaultStepMs(Clock::simulated),
+                            .dropouts = scenario.network.dropouts,
+                            .dropoutS = scenario.network.dropoutS};
+    for (const auto& [name, own] : scenario.sites) {
+        MeasuredSite site{.name = name, .bandwidthMbps = own.bandwidthMbps, .dropouts = own.dropouts};
+        if (own.latencyMs) {
+            site.roundTripMs = 2.0 * *own.latencyMs;
+        }
+        if (own.packetLoss) {
+            site.pingLoss = pingLossOf(*own.packetLoss);
+        }
+        if (site != MeasuredSite{name}) {
+            network.sites.push_back(site);
+        }
+    }
+    return network;
 }
 
 Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario, double shortestStepMs)
 {
     Settings settings = {measuredSetting("network.latency_ms", network.roundTripMs / 2.0),
-                         measuredSetting("network.packet_loss", 1.0 - std::sqrt(1.0 - network.pingLoss)),
+                         measuredSetting("network.packet_loss", shareOfEachOfTwo(network.pingLoss)),
                          measuredSetting("network.bandwidth_mbps", network.bandwidthMbps),
-                         measuredSetting("workers.step_ms", network.stepMs)};
+                         measuredSetting("network.dropouts", network.dropouts),
+                         measuredSetting("network.dropout_s", network.dropoutS)};
+    if (const std::string sites = sitesWithLinksOf(network, scenario); sites != fieldValue(scenario, "sites")) {
+        settings.push_back("sites=" + sites);
+    }
+    if (network.stepMs != measuredNetworkOf(scenario).stepMs) {
+        settings.push_back(measuredSetting("workers.step_ms", network.stepMs));
+    }
     if (network.workers != scenario.workers.count) {
         settings.push_back("workers.count=" + std::to_string(network.workers));
     }

@@ -14,6 +14,7 @@
 #include <cmath>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace gossip {
@@ -113,6 +114,108 @@ std::optional<PingSummary::Counts> countsBefore(std::span<const PingNumber> numb
     return backward.size() > 2 ? countsOf(backward[2], backward[1], backward[0]) : std::nullopt;
 }
 
+/// Returns the average time that the first line of statistics among \p numbers gives.
+std::optional<double> averageIn(std::span<const PingNumber> numbers)
+{
+    for (std::size_t i = 0; i + 3 <= numbers.size(); ++i) {
+        if (const std::optional<double> average = averageOf(numbers.subspan(i).first<3>())) {
+            return average;
+        }
+    }
+    return std::nullopt;
+}
+
+/// What the lines of the single pings say. Linux and macOS number the answers, and Windows prints a line for each ping.
+struct PingTrace {
+    double answers = 0.0;
+    std::vector<double> gaps;  ///< The lengths of the runs of unanswered pings.
+    std::optional<double> lastNumber;
+    double linesSinceAnswer = 0.0;
+
+    void addAnswer(std::optional<double> number)
+    {
+        const double gap = number && lastNumber ? *number - *lastNumber - 1.0 : linesSinceAnswer;
+        if (gap < 0.0) {
+            return;  // It is a duplicate, or has been overtaken.
+        }
+        if (gap > 0.0 && answers > 0.0) {
+            gaps.push_back(gap);
+        }
+        ++answers;
+        lastNumber = number;
+        linesSinceAnswer = 0.0;
+    }
+    [[nodiscard]] double lostInGapsFrom(double shortest) const
+    {
+        double lost = 0.0;
+        for (const double gap : gaps) {
+            lost += gap >= shortest ? gap : 0.0;
+        }
+        return lost;
+    }
+};
+
+/// Returns the trace of the last output in \p text that has its statistics.
+PingTrace traceOf(std::string_view text)
+{
+    constexpr std::string_view kNumberKey = "seq=";
+    const auto isTime = [](const PingNumber& number) {
+        return (number.before == '=' || number.before == '<') && (number.after == 'm' || (number.after & 0x80) != 0);
+    };
+    PingTrace complete;
+    PingTrace trace;
+    while (!text.empty()) {
+        const std::string_view line = text.substr(0, text.find('\n'));
+        text.remove_prefix(std::min(text.size(), line.size() + 1));
+        const std::size_t numberAt = line.find(kNumberKey);
+        const bool isNumbered = numberAt != std::string_view::npos && isDigitAt(line, numberAt + kNumberKey.size());
+        const std::vector<PingNumber> numbers = numbersIn(isNumbered ? line.substr(numberAt) : line);
+        if (std::ranges::any_of(std::span(numbers).subspan(isNumbered ? 1 : 0), isTime)) {
+            trace.addAnswer(isNumbered ? std::optional(numbers.front().value) : std::nullopt);
+        } else if (averageIn(numbers)) {
+            complete = std::exchange(trace, {});
+        } else if (line.find_first_not_of(" \t\r") != std::string_view::npos) {
+            ++trace.linesSinceAnswer;
+        }
+    }
+    return complete;
+}
+
+/// A run of unanswered pings is a dropout if the loss of the shorter runs would hardly ever make one that long.
+/// \param intervalS  The time from ping to ping.
+std::optional<PingSummary::Dropouts> dropoutsOf(PingTrace trace, const PingSummary::Counts& counts, double intervalS)
+{
+    constexpr double kRareChance = 0.1;
+    constexpr int kLongestChanceRun = 100;
+    constexpr double kWindowsTimeoutS = 5.0;  // Windows waits for an answer before it sends the next ping.
+    const double lostAtTheEnds = counts.lost - trace.lostInGapsFrom(1.0);
+    if (lostAtTheEnds < 0.0) {
+        return std::nullopt;  // The lines are not those that the statistics count.
+    }
+    if (lostAtTheEnds > 0.0 && trace.answers == counts.sent - counts.lost) {
+        trace.gaps.push_back(lostAtTheEnds);
+    }
+    const double lost = trace.lostInGapsFrom(1.0);
+    const double pings = trace.answers + lost;
+    for (int shortest = 2; shortest <= kLongestChanceRun; ++shortest) {
+        const double inDropouts = trace.lostInGapsFrom(shortest);
+        if (inDropouts == 0.0) {
+            break;
+        }
+        const double otherLoss = (lost - inDropouts) / (pings - inDropouts);
+        if (pings * std::pow(otherLoss, shortest) < kRareChance) {
+            const double lostPingS = trace.lastNumber ? intervalS : kWindowsTimeoutS;
+            const double seconds = inDropouts * lostPingS;
+            const auto count = std::ranges::count_if(trace.gaps, [shortest](double gap) { return gap >= shortest; });
+            return PingSummary::Dropouts{.count = int(count),
+                                         .seconds = seconds,
+                                         .share = seconds / (lost * lostPingS + trace.answers * intervalS),
+                                         .otherLoss = otherLoss};
+        }
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 Result<PingSummary> readPingOutput(std::string_view text)
@@ -133,11 +236,17 @@ Result<PingSummary> readPingOutput(std::string_view text)
                                  "ping through."),
                      {std::to_string(summary.counts->sent)});
     }
-    for (std::size_t i = 0; i + 3 <= afterCounts.size(); ++i) {
-        if (const std::optional<double> average = averageOf(afterCounts.subspan(i).first<3>())) {
-            summary.roundTripMs = *average;
-            return summary;
+    if (const std::optional<double> average = averageIn(afterCounts)) {
+        summary.roundTripMs = *average;
+        if (summary.counts) {
+            const PingTrace trace = traceOf(text);
+            // Only Linux says how long it took, and so whether it has pinged more often than once a second.
+            const PingNumber& totalMs = afterCounts.front();
+            const bool hasTotal = trace.lastNumber && totalMs.after == 'm' && totalMs.value > 0.0;
+            const double intervalS = hasTotal ? totalMs.value / 1000.0 / std::max(1, summary.counts->sent - 1) : 1.0;
+            summary.dropouts = dropoutsOf(trace, *summary.counts, intervalS);
         }
+        return summary;
     }
     return error(GOSSIP_TEXT("This is not the end of ping’s output. Copy its last lines, with the packets sent and "
                              "received and the minimum, average and maximum time."));

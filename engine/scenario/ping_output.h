@@ -8,14 +8,23 @@
 
 namespace gossip {
 
-/// What the last lines of `ping` say.
+/// What the output of `ping` says.
 struct PingSummary {
     struct Counts {
         int sent = 0;
         int lost = 0;
     };
+    /// The runs of unanswered pings that are too long to be chance.
+    struct Dropouts {
+        int count = 0;
+        double seconds = 0.0;    ///< Of all of them together.
+        double share = 0.0;      ///< Of the time.
+        double otherLoss = 0.0;  ///< The fraction of the other pings that had no answer.
+    };
     double roundTripMs = 0.0;      ///< The average.
     std::optional<Counts> counts;  ///< Unset if the text has only the line with the times.
+    /// Unset if there were none. Finding them takes the lines of the single pings, with their line breaks.
+    std::optional<Dropouts> dropouts;
 };
 
 /// Reads the output of `ping` on Windows, Linux or macOS. It goes by the numbers and not by the words, so any language

@@ -7,6 +7,7 @@
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/file_handle.h"
 #include "engine/core/platform/folder_lock.h"
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/run_engine.h"
@@ -40,6 +41,10 @@ Result<void> checkIsFitForStudy(const Scenario& scenario)
     }
     if (!scenario.interventions.empty()) {
         return error(GOSSIP_TEXT("faults: a study trains without faults. Remove them, or use a run or a comparison."));
+    }
+    if (hasRandomFaults(scenario) || hasPcOfKind(scenario, PcKind::slow) || !scenario.sites.empty()) {
+        return error(GOSSIP_TEXT("A study trains without faults, on equal links and PCs. Remove network.dropouts, pc "
+                                 "and sites, or use a run or a comparison."));
     }
     if (scenario.network.modelMb > 0.0) {
         return error(GOSSIP_TEXT("network.model_mb: a study reports on the model that it trains. Set it to 0, or use a "

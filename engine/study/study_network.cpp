@@ -3,6 +3,9 @@
 
 #include "engine/core/json/json_archive.h"
 #include "engine/core/platform/atomic_file.h"
+#include "engine/core/spec/worker_sites.h"
+#include "engine/core/version.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -19,6 +22,23 @@ namespace gossip {
 namespace {
 
 constexpr const char* kStudyNetworkFile = "/network.json";
+constexpr double kMaxStudyNetworkValue = 1e12;
+
+/// Version 1 had no `schema_version`, no dropouts and no sites.
+constexpr std::uint64_t kStudyNetworkVersion = 2;
+
+void measuredSiteFields(JsonArchive& json, MeasuredSite& site)
+{
+    const auto boundedField = [&json](const char* key, std::optional<double>& value, double maximum) {
+        json.optionalField(key, value);
+        json.require(key, !value || (*value >= 0.0 && *value <= maximum));
+    };
+    json.field("name", site.name);
+    boundedField("round_trip_ms", site.roundTripMs, kMaxStudyNetworkValue);
+    boundedField("ping_loss", site.pingLoss, 1.0);
+    boundedField("bandwidth_mbps", site.bandwidthMbps, kMaxStudyNetworkValue);
+    boundedField("dropouts", site.dropouts, kMaxFaultShare);
+}
 
 void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
 {
@@ -26,14 +46,37 @@ void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
         json.field(key, value);
         json.require(key, value >= 0.0 && value <= maximum);
     };
-    constexpr double kMaxValue = 1e12;
-    boundedField("round_trip_ms", network.measured.roundTripMs, kMaxValue);
+    json.derived("schema_version", kStudyNetworkVersion);
+    boundedField("round_trip_ms", network.measured.roundTripMs, kMaxStudyNetworkValue);
     boundedField("ping_loss", network.measured.pingLoss, 1.0);
-    boundedField("bandwidth_mbps", network.measured.bandwidthMbps, kMaxValue);
-    boundedField("step_ms", network.measured.stepMs, kMaxValue);
-    boundedField("training_s", network.trainingS, kMaxValue);
-    boundedField("step_with_waits_ms", network.stepMs, kMaxValue);
+    boundedField("bandwidth_mbps", network.measured.bandwidthMbps, kMaxStudyNetworkValue);
+    boundedField("step_ms", network.measured.stepMs, kMaxStudyNetworkValue);
+    boundedField("training_s", network.trainingS, kMaxStudyNetworkValue);
+    boundedField("step_with_waits_ms", network.stepMs, kMaxStudyNetworkValue);
     json.field("workers", network.measured.workers);
+    json.optionalField("dropouts", network.measured.dropouts);
+    json.require("dropouts", network.measured.dropouts >= 0.0 && network.measured.dropouts <= kMaxFaultShare);
+    json.optionalField("dropout_s", network.measured.dropoutS);
+    json.require("dropout_s", network.measured.dropoutS > 0.0);
+    json.optionalField("sites", network.measured.sites, measuredSiteFields);
+}
+
+/// Returns the share of the time for which messages reach all sites. Their links drop out independently, and each
+/// dropout lasts until a retry finds the link up again.
+double shareWithAllSitesConnected(const Scenario& scenario)
+{
+    constexpr int kLengths = 100;  // They are spread evenly from 0 to twice the mean.
+    constexpr double kLeastShareOfSite = 0.01;
+    const double meanS = scenario.network.dropoutS;
+    double meanSilenceS = 0.0;
+    for (int i = 0; i < kLengths; ++i) {
+        meanSilenceS += silenceAfterDropoutS(2.0 * meanS * (i + 0.5) / kLengths) / kLengths;
+    }
+    double share = 1.0;
+    for (const auto& [site, workers] : allSites(scenario.workers)) {
+        share *= std::max(kLeastShareOfSite, 1.0 - conditionsOf(scenario, site).dropouts * meanSilenceS / meanS);
+    }
+    return share;
 }
 
 /// Returns the times of a training as the sites of a study on several PCs carry it out. Unlike the workers of the Lab,
@@ -42,6 +85,8 @@ void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
 StudyNetwork timesOfTraining(const MeasuredNetwork& measured, Scenario scenario, const TrainedModel& model,
                              double stepsPerSite)
 {
+    const double connectedShare = shareWithAllSitesConnected(scenario);
+    scenario.network = worstSiteLinkOf(scenario);
     scenario.network.compression = Compression::bf16;
     const NetworkSpec& network = scenario.network;
     const int sites = scenario.workers.count;
@@ -54,8 +99,9 @@ StudyNetwork timesOfTraining(const MeasuredNetwork& measured, Scenario scenario,
     if (model.gaussian() != nullptr) {
         poolingS = gaussianPooling(network, sites, model.network.input.channels).seconds;
     }
+    const double connectedS = poolingS + gossipS + finalAveraging(network, sites, parameters).seconds;
     return {.measured = measured,
-            .trainingS = poolingS + gossipS + finalAveraging(network, sites, parameters).seconds,
+            .trainingS = std::min(connectedS / connectedShare, kMaxStudyNetworkValue),
             .stepMs = 1000.0 * gossipS / stepsPerSite};
 }
 
@@ -86,13 +132,18 @@ Result<Study> setStudyNetwork(const std::string& folder, const MeasuredNetwork& 
 
 Result<std::optional<StudyNetwork>> readStudyNetwork(const std::string& folder)
 {
-    constexpr std::size_t kMaxBytes = 1000;
+    constexpr std::size_t kMaxBytes = 1 << 20;
     GOSSIP_TRY_ASSIGN(const auto text, study::readIfPresent(folder + kStudyNetworkFile, kMaxBytes));
     if (!text) {
         return std::optional<StudyNetwork>();
     }
     const JsonArchive::Input input = JsonArchive::Input::parse(*text, nullptr, false);
     JsonArchive json(input);
+    std::uint64_t version = 1;
+    json.optionalField("schema_version", version);
+    if (version > kStudyNetworkVersion) {
+        return newerVersionError(folder + kStudyNetworkFile);
+    }
     StudyNetwork network;
     studyNetworkFields(json, network);
     if (!json.invalidKey().empty()) {

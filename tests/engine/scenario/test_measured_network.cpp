@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/site_conditions.h"
 #include "engine/scenario/measured_network.h"
 #include "engine/scenario/ping_output.h"
 
 #include <QTest>
+
+#include <algorithm>
+#include <random>
 
 namespace test_measured_network {
 
@@ -15,6 +19,33 @@ Result<ScenarioDocument> documentOn(const MeasuredNetwork& network)
     const ScenarioDocument document =
         *ScenarioDocument().with({"workers.step_ms=100", "stop.seconds=40", "evaluation.every_s=1"});
     return document.with(settingsFor(network, document.scenario()));
+}
+
+/// Returns what ping prints if the pings in \p pattern that are a dot get an answer.
+std::string pingOutput(const std::string& pattern, bool isWindows)
+{
+    QString text = "Pinging 10.0.0.4 with 32 bytes of data:\n";
+    for (std::size_t i = 0; i < pattern.size(); ++i) {
+        if (isWindows) {
+            text += pattern[i] == '.' ? "10.0.0.4 からの応答: バイト数 =32 時間 =24ms TTL=57\r\n"
+                                      : "要求がタイムアウトしました。\r\n";
+        } else if (pattern[i] == '.') {
+            text += QString("64 bytes from 10.0.0.4: icmp_seq=%1 ttl=57 time=24.0 ms\n").arg(i + 1);
+        } else if (i % 2 == 0) {
+            text += QString("From 10.0.0.1 icmp_seq=%1 Destination Host Unreachable\n").arg(i + 1);
+        }
+    }
+    const int sent = int(pattern.size());
+    const int lost = int(std::ranges::count(pattern, 'x'));
+    const QString counts = QString("\nSent = %1, Received = %2, ").arg(sent).arg(sent - lost);
+    if (isWindows) {
+        text += counts + QString("Lost = %1 (%2% loss),\n").arg(lost).arg(100 * lost / sent) +
+                "Minimum = 21ms, Maximum = 35ms, Average = 24ms\n";
+    } else {
+        text += counts + QString("%1% packet loss, time %2ms\n").arg(100 * lost / sent).arg(500 * (sent - 1)) +
+                "rtt min/avg/max/mdev = 21.0/24.0/35.0/1.9 ms\n";
+    }
+    return text.toStdString();
 }
 
 }  // namespace
@@ -111,6 +142,54 @@ private Q_SLOTS:
             QTEST(ping->counts.value_or(PingSummary::Counts()).sent, "sent");
             QTEST(ping->counts.value_or(PingSummary::Counts()).lost, "lost");
         }
+    }
+
+    void longRunsOfUnansweredPingsAreDropouts()
+    {
+        const std::string calm(45, '.');
+        const std::string pattern = calm + "x" + calm + "xxxxxxxxxxxx" + calm + "x" + calm + "xxxxxx";  // 200 pings
+        const std::string earlier = pingOutput(calm + std::string(50, 'x') + calm, false);
+        const auto onLinux = readPingOutput(earlier + pingOutput(pattern, false))->dropouts;
+        QVERIFY(onLinux);
+        QCOMPARE(onLinux->count, 2);
+        QCOMPARE(onLinux->seconds, 9.0);  // It has pinged twice a second.
+        QCOMPARE(onLinux->share, 18.0 / 200.0);
+        QCOMPARE(onLinux->otherLoss, 2.0 / 182.0);
+
+        const auto onWindows = readPingOutput(pingOutput(pattern, true))->dropouts;
+        QVERIFY(onWindows);
+        QCOMPARE(onWindows->count, 2);
+        QCOMPARE(onWindows->share, 90.0 / 280.0);  // Each lost ping takes five seconds.
+        QCOMPARE(onWindows->otherLoss, 2.0 / 182.0);
+    }
+
+    void independentLossIsRarelyTakenForDropouts()
+    {
+        std::mt19937 random(7);
+        for (const unsigned percent : {1U, 5U, 20U}) {
+            int mistaken = 0;
+            for (int trial = 0; trial < 100; ++trial) {
+                std::string pattern(300, '.');
+                std::ranges::generate(pattern, [&] { return random() % 100 < percent ? 'x' : '.'; });
+                mistaken += readPingOutput(pingOutput(pattern, trial % 2 == 0))->dropouts ? 1 : 0;
+            }
+            QVERIFY2(mistaken <= 15, qPrintable(QString("%1 at %2 %").arg(mistaken).arg(percent)));
+        }
+    }
+
+    void eachSiteHasItsOwnPingAndKeepsItsPc()
+    {
+        const ScenarioDocument document =
+            *ScenarioDocument().with({"workers.count=3", R"(workers.names=["A", "B", "C"])", "sites.C.pc=slow"});
+        MeasuredNetwork network = measuredNetworkOf(document.scenario());
+        network.roundTripMs = 10.0;
+        network.sites = {{.name = "C", .roundTripMs = 120.0, .pingLoss = 0.19, .dropouts = 0.1},
+                         {.name = "gone", .roundTripMs = 1.0}};
+        const Scenario scenario = document.with(settingsFor(network, document.scenario()))->scenario();
+        QVERIFY(conditionsOf(scenario, "C") == (SiteConditions{60.0, 0.0, 0.1, 0.1, PcKind::slow}));
+        QCOMPARE(conditionsOf(scenario, "A").latencyMs, 5.0);
+        QCOMPARE(measuredNetworkOf(scenario).sites.at(0).roundTripMs, std::optional(120.0));
+        QCOMPARE(scenario.workers.stepMs, 0.0);  // A run at full speed stays one.
     }
 
     void otherTextsAreRefused()

@@ -5,6 +5,8 @@
 #include "datasets/inference/predictor.h"
 #include "datasets/proposal/inspect.h"
 #include "engine/core/spec/import_spec.h"
+#include "engine/core/spec/site_conditions.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/learning/scores/detection.h"
 #include "engine/report/study/study_page.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -267,6 +269,32 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
     QVERIFY2(replayed.totalSeconds() <= 1.05 * slow,
              qPrintable(QString("%1 %2").arg(replayed.totalSeconds()).arg(slow)));
     QCOMPARE(studyPage(reopened).facts.back().meaning.str(), std::string("for one training on your network"));
+
+    // The study waits for its worst site, and for that site's dropouts.
+    MeasuredNetwork uneven{0.0, 0.0, 0.0, 2, 1.0};
+    uneven.sites = {{.name = allSites(reopened.scenario.workers).back().first, .roundTripMs = 800.0}};
+    QCOMPARE(valueOf(setStudyNetwork(path("backbone"), uneven)).network->trainingS, slow);
+    uneven.sites.front().dropouts = 0.25;
+    QVERIFY(valueOf(setStudyNetwork(path("backbone"), uneven)).network->trainingS > slow / 0.75);
+    const Study withDropouts = studyNamed("backbone");
+    QVERIFY(withDropouts.network->measured == uneven);
+    QVERIFY(hasRandomDropouts(*firstFoldScenario(withDropouts)));
+    for (const char* fault : {"network.dropouts=0.1", "pc.kind=switched-off"}) {
+        const Scenario faulty = valueOf(ScenarioDocument(reopened.scenario).with({fault})).scenario();
+        const Result<Study> refused = runStudy({.folder = path("faulty"), .scenario = faulty});
+        QVERIFY(!refused);
+        QVERIFY(refused.error().str().starts_with("A study trains without faults"));
+    }
+
+    // This is what version 4.0 wrote.
+    user_files::write(m_folder.filePath("backbone"),
+                      {{"network.json", "{\"round_trip_ms\": 60.0, \"ping_loss\": 0.02, \"bandwidth_mbps\": 20.0, "
+                                        "\"step_ms\": 1.0, \"training_s\": 7.5, \"step_with_waits_ms\": 10.0, "
+                                        "\"workers\": 2}"}});
+    QVERIFY(studyNamed("backbone").network->measured == (MeasuredNetwork{60.0, 0.02, 20.0, 2, 1.0}));
+    QCOMPARE(studyNamed("backbone").network->trainingS, 7.5);
+    user_files::write(m_folder.filePath("backbone"), {{"network.json", "{\"schema_version\": 3}"}});
+    QVERIFY(readStudy(path("backbone")).error().str().find("from a newer version") != std::string::npos);
     user_files::write(m_folder.filePath("backbone"), {{"network.json", "[1"}});
     const Result<Study> damaged = readStudy(m_folder.filePath("backbone").toStdString());
     QVERIFY(!damaged);
