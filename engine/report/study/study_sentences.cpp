@@ -601,6 +601,10 @@ LocalizedText networkEvidence(const Study& study)
         sentences.add(GOSSIP_TEXT("The time on your network is calculated for a round trip of %1 ms, %2 ping loss and "
                                   "%3 Mbit/s. It leaves out reading the data."),
                       {formatSignificant(network.roundTripMs, 3), formatCompactPercent(network.pingLoss), bandwidth});
+        if (network.dropouts > 0.0 || !network.sites.empty()) {
+            sentences.add(
+                GOSSIP_TEXT("Where a site’s own link is worse, that counts, and all sites wait while one drops out."));
+        }
     }
     return sentences.text();
 }
