@@ -37,7 +37,7 @@ const NameList kTrainingMetrics = {lessons::kAccuracy,  lessons::kAccuracyMean, 
                                    lessons::kStepsDone, lessons::kTrafficShare, lessons::kProbability};
 const NameList kDatalessMetrics = {lessons::kDifferencesLeft, lessons::kMeanError, lessons::kStepsDone,
                                    lessons::kTrafficShare};
-const NameList kControls = {"exchange_rate", "loss", "faults", "links"};
+const NameList kControls = {"exchange_rate", "loss", "faults", "links", "network"};
 
 /// Returns the names of the metrics that the run of \p step has.
 const NameList& metricNamesOf(const LessonStep& step)

@@ -282,8 +282,10 @@ void LessonStrip::refreshButtons()
 
 void LessonStrip::restrictLabToStep()
 {
-    static const std::map<std::string, LabControl> controlsByName = {
-        {"exchange_rate", LabControl::exchangeRate}, {"loss", LabControl::loss}, {"faults", LabControl::faults}};
+    static const std::map<std::string, LabControl> controlsByName = {{"exchange_rate", LabControl::exchangeRate},
+                                                                     {"loss", LabControl::loss},
+                                                                     {"network", LabControl::conditions},
+                                                                     {"faults", LabControl::faults}};
     const LessonStep& step = m_session.step();
     LabPage::LessonView view;
     view.observed = step.charted.empty() ? step.observed : step.charted;
