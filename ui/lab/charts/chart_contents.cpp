@@ -130,6 +130,19 @@ ChartContents::ChartContents(const LabSession& lab, const ChartView& view)
     }
 }
 
+std::vector<ChartRange> ChartContents::randomFaults() const
+{
+    std::vector<ChartRange> faults;
+    if (isSelectedRunDrawn()) {
+        const double nowS = m_selected->latest().status.timeS;
+        for (const auto& [fromS, untilS] : m_selected->randomFaults()) {
+            faults.push_back(
+                {positionOf(*m_selected, fromS), positionOf(*m_selected, std::clamp(nowS, fromS, untilS))});
+        }
+    }
+    return faults;
+}
+
 // --- The horizontal axis ---
 
 report::Axis ChartContents::horizontalAxis() const

@@ -37,6 +37,7 @@ public:
     [[nodiscard]] report::LineFigure messages(std::uint64_t budget) const;  ///< Of the selected run only.
     /// Returns one labeled line per run for a metric of lessonTimeSeriesAt(), and the formula for the selected run.
     [[nodiscard]] report::LineFigure timeSeries(report::Axis::Scale scale, const std::string& metric) const;
+    [[nodiscard]] std::vector<ChartRange> randomFaults() const;  ///< Of the selected run, on the horizontal axis.
     /// Returns true if the selected run is drawn alone, and so with further curves such as its test loss.
     [[nodiscard]] bool showsDetails() const;
 

@@ -325,8 +325,10 @@ void LabCharts::refresh()
         m_view.against == ChartView::Against::time && (showsOneRace || m_view.showsEachWorker);
     for (const Panel* panel : panels()) {
         panel->chart->setZoom(m_view.zoom);
+        panel->chart->setRandomFaults({});
         panel->chart->setLabelsBeside(!doCurvesEndTogether);
     }
+    (hasEnlargedChart() ? m_enlarged : &m_main)->chart->setRandomFaults(contents.randomFaults());
     m_main.chart->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
     m_loss.chart->setFigure(contents.losses());
     // A distance of 0 is a gap on the logarithmic axis, so measurements without a line mean that the models are equal.

@@ -87,7 +87,10 @@ void LabRun::add(const RunUpdate& update)
     addActivities(update.delta.activities);
     addEvents(update.delta.events);
     m_latest.status = update.status;
-    m_longestStandstillS = std::max(m_longestStandstillS, update.status.standstillS);
+    if (update.status.standstillS > kMinStandstillS) {
+        const double uncountedS = update.status.timeS - std::exchange(m_standstillCountedUntilS, update.status.timeS);
+        m_totalStandstillS += std::min(update.status.standstillS, uncountedS);
+    }
     for (const Record& record : update.delta.records) {
         if (!lacksAllValues(scenario, record)) {  // Such a record would blank the map.
             addRecord(record);
@@ -129,8 +132,10 @@ void LabRun::addEvents(const std::vector<Event>& added)
     for (const Event& event : added) {
         m_outages.update(event);
         m_interventionHistory.add(event);
-        if (event.intervention) {
+        if (event.intervention && !event.intervention->isRandom) {
             m_settings.clear();
+        } else if (event.intervention && event.phase == Event::Phase::begins) {
+            m_randomFaults.emplace_back(event.timeS, event.timeS + lastingS(*event.intervention).value_or(0.0));
         }
         if (event.subject == leader && event.kind == EventKind::nodeSilent) {
             m_latest.isOwnView = true;
@@ -141,7 +146,13 @@ void LabRun::addEvents(const std::vector<Event>& added)
     }
     m_events.insert(m_events.end(), added.begin(), added.end());
     if (m_events.size() > kMaxEvents) {
-        m_events.erase(m_events.begin(), m_events.end() - kMaxEvents / 2);
+        // Random faults go first, so that they do not push out the few events that the user looks for.
+        const auto isRoutine = [](const Event& event) {
+            return event.kind == EventKind::rejoined || (event.intervention && event.intervention->isRandom);
+        };
+        const auto recent = m_events.end() - kMaxEvents / 4;
+        m_events.erase(std::remove_if(m_events.begin(), recent, isRoutine), recent);
+        m_events.erase(m_events.begin(), m_events.end() - std::ptrdiff_t(std::min(m_events.size(), kMaxEvents / 2)));
     }
 }
 

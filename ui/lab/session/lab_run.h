@@ -109,6 +109,8 @@ public:
     [[nodiscard]] LabMoment momentAt(double timeS) const;
     [[nodiscard]] const LabCurves& curves() const { return m_curves; }
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
+    /// Returns when each random fault has begun, and when it ends.
+    [[nodiscard]] const std::vector<std::pair<double, double>>& randomFaults() const { return m_randomFaults; }
     /// Returns the past and present interventions, followed by the real outages of other PCs.
     [[nodiscard]] std::vector<InterventionInstance> interventions() const;
     [[nodiscard]] bool wasChangedByHand() const { return m_interventionHistory.manualChanges() > 0; }
@@ -130,8 +132,8 @@ public:
     /// Returns true if the leader has been gone at some time. The time to the target is then known only if it was
     /// earlier.
     [[nodiscard]] bool hasMissedLeader() const { return m_hasMissedLeader; }
-    /// Returns the longest time for which every worker was waiting or down.
-    [[nodiscard]] double longestStandstillS() const { return m_longestStandstillS; }
+    /// Returns the total of the times longer than kMinStandstillS for which every worker was waiting or down.
+    [[nodiscard]] double totalStandstillS() const { return m_totalStandstillS; }
     [[nodiscard]] bool lacksCpu() const;  ///< True while live workers are far slower than their step time.
     /// Returns true if a busy processor has cost the workers so many steps that a race is no longer fair.
     [[nodiscard]] bool hasFallenBehind() const;
@@ -153,6 +155,7 @@ private:
     double m_measuredS = -1.0;  ///< The time of the latest record or preview on the curves.
     LabCurves m_curves;
     std::vector<Event> m_events;
+    std::vector<std::pair<double, double>> m_randomFaults;
     std::map<int, std::deque<Activity>> m_activities;
     std::vector<MessageTrace> m_newMessages;
     TargetAccuracyMonitor m_target;
@@ -161,7 +164,8 @@ private:
     Record m_paceReference;   ///< The record at which m_paceKept was last determined.
     double m_paceKept = 1.0;  ///< See shareOfPaceKept().
     double m_lostToCpuS = 0.0;
-    double m_longestStandstillS = 0.0;
+    double m_totalStandstillS = 0.0;
+    double m_standstillCountedUntilS = 0.0;
     bool m_hasMissedLeader = false;
     OutageTracker m_outages;
     InterventionHistory m_interventionHistory;

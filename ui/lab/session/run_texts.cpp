@@ -25,11 +25,12 @@ namespace {
 constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow each other faster are one movement.
 constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
 
-/// A slider's network command sets only one of the two losses, latency and bandwidth, so three tell all four apart.
+/// A slider's network command sets only one value, so it is the bandwidth if it is none of the others.
 bool changesSameSetting(const Intervention& a, const Intervention& b)
 {
     return a.kind == b.kind && a.packetLoss.has_value() == b.packetLoss.has_value() &&
-           a.loss.has_value() == b.loss.has_value() && a.latencyMs.has_value() == b.latencyMs.has_value();
+           a.loss.has_value() == b.loss.has_value() && a.latencyMs.has_value() == b.latencyMs.has_value() &&
+           a.dropouts.has_value() == b.dropouts.has_value() && a.pc.has_value() == b.pc.has_value() && a.site == b.site;
 }
 
 bool continuesMovement(const Intervention& change, const Intervention& later)
@@ -181,6 +182,9 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
 
 QString RunTexts::markLabel(const Intervention& intervention, const Scenario& scenario)
 {
+    if (QString text = changedConditionsText(intervention, scenario); !text.isEmpty()) {
+        return text;
+    }
     if (intervention.kind == InterventionKind::probability) {
         return tr("p = %1").arg(compactPercentText(intervention.probability));
     }
@@ -223,6 +227,9 @@ std::vector<RunMark> RunTexts::marks(const LabRun& run)
     const std::vector<InterventionInstance> all = run.interventions();
     for (auto each = all.begin(); each != all.end(); ++each) {
         const Intervention& intervention = each->intervention;
+        if (intervention.isRandom) {  // The charts have a strip for these.
+            continue;
+        }
         const auto follows = [&intervention](const InterventionInstance& later) {
             return continuesMovement(intervention, later.intervention);
         };
@@ -435,8 +442,8 @@ QStringList RunTexts::notes(const LabRun& run)
     for (const LocalizedText& note : run.notes()) {
         sentences << engineText(note);
     }
-    if (hasPlainResult(run) && run.longestStandstillS() > kNotableStandstillS) {
-        sentences << tr("Training stood still for %1.").arg(secondsText(run.longestStandstillS(), 1.0));
+    if (hasPlainResult(run) && run.totalStandstillS() > kNotableStandstillS) {
+        sentences << tr("Training stood still for %1 in all.").arg(secondsText(run.totalStandstillS(), 1.0));
     }
     return sentences;
 }
@@ -521,7 +528,8 @@ QString RunTexts::state(const LabRun& run)
         return tr("This PC’s processor is the limit. Use fewer workers, or set Pace to Simulated.");
     }
     const auto hasJustEnded = [&status](const InterventionInstance& each) {
-        return !isSetting(each.intervention) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
+        return !isSetting(each.intervention) && !each.intervention.isRandom && !each.isActive() &&
+               status.timeS - each.endedS < kRecentFaultS;
     };
     if (!hasFaults(status) && std::ranges::any_of(run.interventions(), hasJustEnded)) {
         return tr("All workers are running and connected again.");
