@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/scenario/fields.h"
+#include "engine/scenario/site_names.h"
 #include "ui/common/language.h"
 #include "ui/common/stored_settings.h"
 #include "ui/lab/session/examples.h"
@@ -122,13 +123,18 @@ Result<ScenarioDocument> withExperimentOf(const ScenarioDocument& recipe, const 
     GOSSIP_TRY_ASSIGN(const ScenarioDocument resized,
                       withValuesFrom(recipe, current, {"protocol.id", "workers.count", "clock"}));
     std::vector<std::string> keys = {"seed",     "workers.speed",    "workers.step_ms", "workers.step_jitter",
-                                     "topology", "topology_changes", "faults"};
+                                     "topology", "topology_changes", "faults",          "sites"};
     for (const FieldInfo& field : editableFields(current)) {
-        if (field.path.starts_with("network.") || field.path.starts_with("protocol.")) {
+        if (field.path.starts_with("network.") || field.path.starts_with("pc.") ||
+            field.path.starts_with("protocol.")) {
             keys.push_back(field.path);
         }
     }
-    return withValuesFrom(resized, current, keys);
+    Scenario kept = current;  // The recipe may have other sites.
+    kept.workers.names = resized.scenario().workers.names;
+    kept.workers.groups = resized.scenario().workers.groups;
+    gossip::scenario::adaptToSiteNames(kept, current.workers);
+    return withValuesFrom(resized, kept, keys);
 }
 
 }  // namespace gossip::ui
