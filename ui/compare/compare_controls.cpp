@@ -72,7 +72,8 @@ CompareControls::CompareControls(CompareForm& form, LabSession& lab, QWidget* pa
       m_form(form),
       m_lab(lab),
       m_origin(makePlainLabel({}, "muted")),
-      m_networkLink(NetworkDialog::makeLink([&lab] { return lab.networkTarget(); }, this)),
+      m_networkLink(
+          NetworkDialog::makeLink([&lab] { return lab.networkTarget(); }, this, NetworkDialog::AssumedStep::ask)),
       m_race(makePlainLabel({}, "muted"))
 {
     setRole(this, "sidebar");
