@@ -9,5 +9,10 @@ namespace gossip::ui {
 
 /// Returns a short translated label for the timeline, such as "A-2 down".
 QString interventionText(const gossip::Intervention& intervention, const gossip::Scenario& scenario);
+/// Names the new link or PC of one site or of all, such as "Factory C: Mobile, dropouts 10 %". It is empty unless \p
+/// change is about one site, the dropouts or the PCs.
+QString changedConditionsText(const gossip::Intervention& change, const gossip::Scenario& scenario);
+/// Returns the name of one of allSites() for a list or a label, such as "Factory C", "Site A" or "Worker 3".
+QString titleOfSite(const gossip::Scenario& scenario, const std::string& site);
 
 }  // namespace gossip::ui

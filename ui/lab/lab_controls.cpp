@@ -14,12 +14,14 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/condition_controls.h"
 #include "ui/lab/session/common_protocols.h"
 #include "ui/lab/session/lab_data.h"
 #include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_comparison.h"
 #include "ui/lab/session/run_texts.h"
+#include "ui/lab/sidebar_row.h"
 #include "ui/lab/value_slider.h"
 
 #include <QGridLayout>
@@ -90,8 +92,8 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
       m_pace(new ChoiceBox(this))
 {
     setRole(this, "sidebar");
-    m_column->setContentsMargins(14, 12, 12, 8);
-    m_column->setSpacing(7);
+    m_column->setContentsMargins(14, 10, 12, 4);
+    m_column->setSpacing(kSidebarSpacing);
     addChoices();
     addSliders();
     addFaultButtons();
@@ -99,7 +101,6 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
     setRole(allSettings, "link");
     connect(allSettings, &QPushButton::clicked, this, &LabControls::allSettingsRequested);
     m_rows[LabControl::allSettings] = allSettings;
-    m_column->addSpacing(2);
     m_column->addWidget(allSettings, 0, Qt::AlignLeft);
     m_column->addStretch();
     connect(&lab, &LabSession::settingsChanged, this, &LabControls::refresh);
@@ -110,19 +111,8 @@ LabControls::LabControls(LabSession& lab, QWidget* parent)
 
 void LabControls::addRow(LabControl control, const QString& name, QWidget* editor)
 {
-    auto* row = new QWidget;
-    auto* label = new QLabel(name);
-    setRole(label, "muted");
-    editor->setAccessibleName(name);
-    editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    auto* box = new QHBoxLayout(row);
-    box->setContentsMargins({});
-    box->setSpacing(6);
-    box->addWidget(label);
-    box->addWidget(editor, 1);
-    m_column->addWidget(row);
-    m_rows[control] = row;
-    m_rowLabels.push_back(label);
+    m_rows[control] = makeSidebarRow(name, editor);
+    m_column->addWidget(m_rows[control]);
 }
 
 void LabControls::addChoices()
@@ -156,8 +146,8 @@ void LabControls::addChoices()
     fillProtocols(m_rival);
     m_rival->setToolTip(tr("Runs a second protocol with the same data, sliders and faults. At full speed and on real "
                            "PCs, the two run in turn."));
-    connect(m_rival, &QComboBox::activated, this,
-            [this] { m_lab.settings().setRivalProtocol(m_rival->currentData().toString().toStdString()); });
+    connect(m_rival, &ChoiceBox::chosen, this,
+            [this](const QVariant& id) { m_lab.settings().setRivalProtocol(id.toString().toStdString()); });
     addRow(LabControl::rival, tr("Race against"), m_rival);
 
     m_workers->setKeyboardTracking(false);
@@ -186,7 +176,7 @@ void LabControls::connectChoice(ChoiceBox* box, const Choice& choice)
             }
         }
     });
-    connect(box, &QComboBox::activated, this, [this, box, choice] { choose(choice(box->currentData())); });
+    connect(box, &ChoiceBox::chosen, this, [this, choice](const QVariant& value) { choose(choice(value)); });
 }
 
 QString LabControls::whyNotOffered(const Result<LabSettings::State>& next) const
@@ -214,7 +204,7 @@ Result<LabSettings::State> LabControls::withProtocol(const std::string& id) cons
     return next;
 }
 
-void LabControls::fillProtocols(QComboBox* box)
+void LabControls::fillProtocols(ChoiceBox* box)
 {
     const auto add = [box](const ProtocolInfo& protocol) {
         addChoiceItem(box, RunTexts::protocolName(protocol.id), QString::fromStdString(protocol.id),
@@ -223,9 +213,7 @@ void LabControls::fillProtocols(QComboBox* box)
     for (const char* id : kCommonProtocols) {
         add(*findProtocol(id));
     }
-    box->insertSeparator(box->count());
-    box->addItem(tr("More"));
-    static_cast<QStandardItemModel*>(box->model())->item(box->count() - 1)->setEnabled(false);
+    box->addMoreItem();
     for (const ProtocolInfo& protocol : protocols()) {
         if (std::ranges::find(kCommonProtocols, protocol.id) == kCommonProtocols.end()) {
             add(protocol);
@@ -233,18 +221,19 @@ void LabControls::fillProtocols(QComboBox* box)
     }
 }
 
-QWidget* LabControls::addHeading(const QString& text)
+void LabControls::addNetworkHeading()
 {
-    auto* heading = new QWidget;
-    auto* title = new QLabel(text);
+    m_networkHeading = new QWidget;
+    auto* title = new QLabel(tr("Network and faults"));
     setRole(title, "title");
-    auto* box = new QVBoxLayout(heading);
-    box->setContentsMargins(0, 5, 0, 0);
-    box->setSpacing(9);
-    box->addWidget(makeSeparatorLine());
-    box->addWidget(title);
-    m_column->addWidget(heading);
-    return heading;
+    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink([this] { return m_lab.networkTarget(); }, this);
+    auto* grid = new QGridLayout(m_networkHeading);
+    grid->setContentsMargins(0, 2, 0, 0);
+    grid->setSpacing(4);
+    grid->addWidget(makeSeparatorLine(), 0, 0, 1, 2);
+    grid->addWidget(title, 1, 0);
+    grid->addWidget(m_rows[LabControl::myNetwork], 1, 1, Qt::AlignRight);
+    m_column->addWidget(m_networkHeading);
 }
 
 ValueSlider* LabControls::addSlider(const QString& name, const std::string& key, std::vector<double> values,
@@ -260,39 +249,31 @@ ValueSlider* LabControls::addSlider(const QString& name, const std::string& key,
 
 void LabControls::addSliders()
 {
-    // This slider stands above the heading, because workers that count rounds together cannot agree on another length
-    // of a round while they run.
     addSlider(tr("Steps between rounds"), kTauSliderKey, {1, 2, 3, 5, 10, 20, 50, 100, 200, 500},
               [](double steps) { return fixedText(steps, 0); });
-    m_sliderHeading = addHeading(tr("Change while it runs"));
     std::vector<double> probabilities = {0.0, 0.005};
     for (int percent = 1; percent <= 100; ++percent) {
         probabilities.push_back(percent / 100.0);
     }
     addSlider(tr("Gossip probability"), kProbabilitySliderKey, probabilities, compactPercentText);
     // The two sliders above are not in m_rows, because they also depend on the protocol; refreshSliders() shows them.
-    m_rows[LabControl::packetLoss] =
-        addSlider(tr("Packet loss"), kPacketLossSliderKey,
-                  {0.0, 0.001, 0.002, 0.005, 0.01, 0.02, 0.03, 0.05, 0.07, 0.1}, RunTexts::lossShare);
+    addNetworkHeading();
+    m_conditions = new ConditionControls(m_lab);
+    connect(m_conditions, &ConditionControls::failed, this, &LabControls::failed);
+    m_rows[LabControl::conditions] = m_conditions;
+    m_column->addWidget(m_conditions);
     m_rows[LabControl::loss] =
         addSlider(tr("Dropped messages"), kLossSliderKey,
                   {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, RunTexts::lossShare);
-    m_rows[LabControl::latency] = addSlider(
-        tr("Latency"), kLatencySliderKey, {0, 1, 5, 10, 15, 20, 30, 50, 100, 200, 500, 1000, 2000}, RunTexts::latency);
-    // A bandwidth of 0 is unlimited, so it comes last.
-    m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), kBandwidthSliderKey,
-                                              {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
-    m_rows[LabControl::myNetwork] = NetworkDialog::makeLink([this] { return m_lab.networkTarget(); }, this);
-    m_column->addWidget(m_rows[LabControl::myNetwork], 0, Qt::AlignLeft);
 }
 
 void LabControls::addFaultButtons()
 {
-    m_faultHeading = addHeading(tr("Faults"));
     auto* buttons = new QWidget;
     buttons->setToolTip(tr("These buttons act on a run in progress. To choose the worker, click it on the map."));
     auto* grid = new QGridLayout(buttons);
     grid->setContentsMargins({});
+    grid->setSpacing(kSidebarSpacing);
     grid->addWidget(makeFaultButton(LabFault::crash, tr("Crash")), 0, 0);
     grid->addWidget(makeFaultButton(LabFault::slowDown, tr("Slow down")), 0, 1);
     grid->addWidget(makeFaultButton(LabFault::disconnect, tr("Disconnect")), 1, 0);
@@ -351,8 +332,7 @@ bool LabControls::isShown(LabControl control) const
     if (control == loss && !dropsMessages()) {
         return false;
     }
-    const bool needsSimulatedNetwork =
-        std::set{pace, packetLoss, loss, latency, bandwidth, myNetwork}.contains(control);
+    const bool needsSimulatedNetwork = std::set{pace, myNetwork, conditions, loss}.contains(control);
     return !needsSimulatedNetwork || m_lab.pcs().place() != LabPlace::leading;
 }
 
@@ -390,15 +370,18 @@ void LabControls::refresh()
         row->setVisible(isShown(control));
     }
     refreshSliders();
+    m_conditions->refresh();
     int labelWidth = 0;
     const QFontMetrics metrics(uiFont());  // The labels themselves get a new font only after this call.
-    for (const QWidget* label : m_rowLabels) {
-        labelWidth = std::max(labelWidth, metrics.size(0, static_cast<const QLabel*>(label)->text()).width());
+    const QList<QLabel*> labels = findChildren<QLabel*>(kSidebarRowName);
+    for (const QLabel* label : labels) {
+        labelWidth = std::max(labelWidth, metrics.size(0, label->text()).width());
     }
-    for (QWidget* label : m_rowLabels) {
+    for (QLabel* label : labels) {
         label->setFixedWidth(labelWidth);
     }
-    m_faultHeading->setVisible(isShown(LabControl::faults));
+    m_networkHeading->setVisible(isShown(LabControl::conditions) || isShown(LabControl::loss) ||
+                                 isShown(LabControl::faults));
     disableFixedSettings();
     refreshFromRun();
 }
@@ -474,7 +457,6 @@ void LabControls::refreshSliders()
     m_sliders.at(kProbabilitySliderKey)
         ->setVisible(showsExchangeRate && next.protocol.parameters.contains("probability"));
     m_sliders.at(kTauSliderKey)->setVisible(showsExchangeRate && next.protocol.parameters.contains("tau"));
-    bool hasLiveSlider = false;
     for (const auto& [key, slider] : m_sliders) {
         if (slider->isHidden()) {
             continue;
@@ -484,11 +466,7 @@ void LabControls::refreshSliders()
         slider->showValue(QString::fromStdString(fieldValue(next, key)).toDouble());
         slider->setEnabled(whyNoEffect.isEmpty());
         slider->setToolTip(help);
-        if (key != kTauSliderKey) {
-            hasLiveSlider = true;
-        }
     }
-    m_sliderHeading->setVisible(hasLiveSlider);
 }
 
 /// Disables the settings that cannot change during a run, or that something else determines.
@@ -531,11 +509,9 @@ void LabControls::refreshFromRun()
     if (mainRun && mainRun->hasStarted() && changesItsOwnSettings(*mainRun)) {
         const RunStatus& status = mainRun->latest().status;
         m_sliders.at(kProbabilitySliderKey)->showValue(status.probability);
-        m_sliders.at(kPacketLossSliderKey)->showValue(status.network.packetLoss);
         m_sliders.at(kLossSliderKey)->showValue(status.network.loss);
         m_sliders.at(kLossSliderKey)->setVisible(isShown(LabControl::loss));
-        m_sliders.at(kLatencySliderKey)->showValue(status.network.latencyMs);
-        m_sliders.at(kBandwidthSliderKey)->showValue(status.network.bandwidthMbps);
+        m_conditions->showValuesOf(*status.interventions);
     }
 }
 

@@ -11,7 +11,6 @@
 #include <set>
 #include <string>
 
-class QComboBox;
 class QPushButton;
 class QSpinBox;
 class QVBoxLayout;
@@ -19,12 +18,13 @@ class QVBoxLayout;
 namespace gossip::ui {
 
 class ChoiceBox;
+class ConditionControls;
 class LabSession;
 class ValueSlider;
 enum class LabFault;
 
-/// The parts of the Lab's left column. `exchangeRate` is the gossip probability or the steps between rounds, and
-/// `loss` the share of dropped messages.
+/// The parts of the Lab's left column. `exchangeRate` is the gossip probability or the steps between rounds,
+/// `conditions` are the links and the PCs of the sites, and `loss` is the share of dropped messages.
 enum class LabControl {
     example,
     data,
@@ -34,11 +34,9 @@ enum class LabControl {
     workers,
     pace,
     exchangeRate,
-    packetLoss,
-    loss,
-    latency,
-    bandwidth,
     myNetwork,
+    conditions,
+    loss,
     faults,
     allSettings
 };
@@ -73,9 +71,9 @@ private:
     void choose(const Result<LabSettings::State>& next);
     ValueSlider* addSlider(const QString& name, const std::string& key, std::vector<double> values,
                            std::function<QString(double)> format);
-    QWidget* addHeading(const QString& text);
+    void addNetworkHeading();
     QPushButton* makeFaultButton(LabFault fault, const QString& text);
-    static void fillProtocols(QComboBox* box);
+    static void fillProtocols(ChoiceBox* box);
 
     [[nodiscard]] Result<LabSettings::State> withProtocol(const std::string& id) const;
     void set(const std::string& key, const std::string& json);
@@ -101,7 +99,6 @@ private:
     std::map<LabControl, QWidget*> m_rows;
     std::map<std::string, ValueSlider*> m_sliders;  ///< By scenario key.
     std::map<LabFault, QPushButton*> m_faultButtons;
-    std::vector<QWidget*> m_rowLabels;
     ChoiceBox* m_example;
     ChoiceBox* m_data;
     ChoiceBox* m_split;
@@ -109,8 +106,8 @@ private:
     ChoiceBox* m_rival;
     QSpinBox* m_workers;
     ChoiceBox* m_pace;
-    QWidget* m_sliderHeading = nullptr;
-    QWidget* m_faultHeading = nullptr;
+    QWidget* m_networkHeading = nullptr;
+    ConditionControls* m_conditions = nullptr;
     QPushButton* m_restore = nullptr;
 };
 

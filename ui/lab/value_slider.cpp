@@ -2,6 +2,8 @@
 #include "ui/lab/value_slider.h"
 
 #include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/sidebar_row.h"
 
 #include <QSignalBlocker>
 #include <QVBoxLayout>
@@ -14,10 +16,11 @@ namespace gossip::ui {
 
 namespace {
 constexpr int kSliderThrottleMs = 100;
-}
+constexpr Px kSliderValueWidth(80);  // It is fixed, so that the slider does not move under the pointer.
+}  // namespace
 
 ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::function<QString(double)> format,
-                         QWidget* parent)
+                         Shape shape, QWidget* parent)
     : QWidget(parent),
       m_values(std::move(values)),
       m_format(std::move(format)),
@@ -27,17 +30,27 @@ ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::f
     m_slider->setRange(0, int(m_values.size()) - 1);
     m_slider->setPageStep(std::max(1, int(m_values.size()) / 10));
     m_slider->setAccessibleName(name);
-    auto* nameLabel = new QLabel(name);
-    setRole(nameLabel, "muted");
     setRole(m_label, "title");
-    auto* labels = new QHBoxLayout;
-    labels->addWidget(nameLabel, 1);
-    labels->addWidget(m_label);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addLayout(labels);
-    column->addWidget(m_slider);
+    if (shape == Shape::oneLine) {
+        QWidget* row = makeSidebarRow(name, m_slider);
+        row->layout()->addWidget(m_label);
+        column->addWidget(row);
+        m_label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+        const auto fitValue = [this] { m_label->setFixedWidth(kSliderValueWidth.rounded()); };
+        connect(&ThemeStore::instance(), &ThemeStore::changed, this, fitValue);
+        fitValue();
+    } else {
+        auto* nameLabel = new QLabel(name);
+        setRole(nameLabel, "muted");
+        auto* labels = new QHBoxLayout;
+        labels->addWidget(nameLabel, 1);
+        labels->addWidget(m_label);
+        column->addLayout(labels);
+        column->addWidget(m_slider);
+    }
     m_delay.setSingleShot(true);
     m_delay.setInterval(kSliderThrottleMs);
     connect(m_slider, &QSlider::valueChanged, this, [this](int index) {

@@ -12,15 +12,17 @@
 
 namespace gossip::ui {
 
-/// A slider over a fixed list of values, with its name and current value shown above it. While it is dragged, it emits
-/// valuePicked() at most ten times a second, and otherwise at once.
+/// A slider over a fixed list of values, with its name and current value shown above or beside it. While it is dragged,
+/// it emits valuePicked() at most ten times a second, and otherwise at once.
 class ValueSlider : public QWidget {
     Q_OBJECT
 public:
+    enum class Shape { twoLines, oneLine };
+
     /// \param values  The selectable values, from left to right.
-    /// \param format  Formats a value for the label above the slider.
+    /// \param format  Formats a value for its label.
     ValueSlider(const QString& name, std::vector<double> values, std::function<QString(double)> format,
-                QWidget* parent = nullptr);
+                Shape shape = Shape::twoLines, QWidget* parent = nullptr);
 
     /// Displays \p value without emitting a signal. Ignored while the user is dragging.
     void showValue(double value);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/registration.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/forms/network_dialog.h"
@@ -14,6 +15,8 @@
 #include <QDialog>
 #include <QGuiApplication>
 #include <QLineEdit>
+#include <QPointer>
+#include <QPushButton>
 #include <QSettings>
 #include <QSlider>
 #include <QTemporaryDir>
@@ -165,26 +168,68 @@ private Q_SLOTS:
         QVERIFY(user::visibleText(dialog).contains("Bandwidth cannot have the unit of “20 ms”"));
     }
 
-    void myNetworkReplacesASlowedPaceButNotTheUsersStepTime()
+    void myNetworkTakesAPingForEachSite()
     {
         LabSession lab(m_loader);
-        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "workers.step_ms=5000"}));
-        const auto stepMsAfterApply = [&lab](const QString& typed = {}) {
-            NetworkDialog dialog(lab.networkTarget(), nullptr);
-            dialog.show();
-            if (!typed.isEmpty()) {
-                user::control<QLineEdit>(dialog, "Step time").setText(typed);
+        lab.load(*bundledScenario("lab-factories"));
+        QString pings;
+        for (int number = 1; number <= 100; ++number) {
+            if (number <= 40 || number > 50) {
+                pings += QString("64 bytes from 10.0.0.4: icmp_seq=%1 ttl=57 time=120 ms\n").arg(number);
             }
-            const bool isMeasured =
-                QTest::qWaitFor([&dialog] { return user::visibleText(dialog).contains("A step takes"); }, kMeasuringMs);
-            dialog.accept();
-            return isMeasured ? lab.settings().scenario().workers.stepMs : 0.0;
+        }
+        NetworkDialog dialog(lab.networkTarget(), nullptr);
+        dialog.show();
+        user::choose(dialog, "For", "Factory C");
+        auto& roundTrip = user::control<QLineEdit>(dialog, "Round trip");
+        roundTrip.insert(pings + "100 packets transmitted, 90 received, 10% packet loss, time 99000ms\n"
+                                 "rtt min/avg/max/mdev = 110/120/130/2 ms\n");
+        user::choose(dialog, "For", "All sites");
+        QCOMPARE(roundTrip.text(), "0");
+        roundTrip.setText("10");
+        user::click(dialog, "Apply");
+        const Scenario& scenario = lab.settings().scenario();
+        QVERIFY(conditionsOf(scenario, "C") == (SiteConditions{.latencyMs = 60.0, .dropouts = 0.1}));
+        QVERIFY(conditionsOf(scenario, "B") == SiteConditions{.latencyMs = 5.0});
+        QCOMPARE(scenario.network.dropoutS, 10.0);
+    }
+
+    void myNetworkNeverChangesTheStepTimeUnasked()
+    {
+        LabSession lab(m_loader);
+        QWidget page;
+        QPushButton* link = nullptr;
+        const auto load = [&lab](const char* step) {
+            lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", step}));
         };
-        const double measuredMs = stepMsAfterApply();
+        const auto stepMsAfter = [&](const QStringList& buttons) {
+            link->click();
+            const QPointer<NetworkDialog> dialog = page.findChildren<NetworkDialog*>().back();
+            const bool isMeasured = QTest::qWaitFor(
+                [&dialog] { return user::visibleText(*dialog).contains("A step takes"); }, kMeasuringMs);
+            for (const QString& button : buttons) {
+                user::click(*dialog, button);
+            }
+            const bool isClosed = !dialog || !dialog->isVisible();
+            return isMeasured && isClosed ? lab.settings().scenario().workers.stepMs : -1.0;
+        };
+        const auto target = [&lab] { return lab.networkTarget(); };
+        link = NetworkDialog::makeLink(target, &page);
+        link->setParent(&page);
+        load("workers.step_ms=0");
+        QCOMPARE(stepMsAfter({"Apply"}), 0.0);
+        load("workers.step_ms=900");
+        QCOMPARE(stepMsAfter({"Apply"}), 900.0);
+        const double measuredMs = stepMsAfter({"Use this step time", "Apply"});
         QVERIFY(measuredMs > 0.0);
-        QVERIFY(measuredMs < 5000.0);
-        QCOMPARE(stepMsAfterApply("700"), 700.0);
-        QCOMPARE(stepMsAfterApply(), 700.0);
+        QVERIFY(measuredMs < 900.0);
+
+        // Compare asks, but only once.
+        link = NetworkDialog::makeLink(target, &page, NetworkDialog::AssumedStep::ask);
+        link->setParent(&page);
+        load("workers.step_ms=900");
+        QCOMPARE(stepMsAfter({"Apply", "Keep 900 ms"}), 900.0);
+        QCOMPARE(stepMsAfter({"Apply"}), 900.0);
 
         // On the simulated clock, only the user's own file has a step time to keep.
         lab.load(*bundledScenario("lab-slow-pc"));

@@ -248,7 +248,7 @@ private Q_SLOTS:
     {
         user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
         const auto topOf = [this](const QWidget& widget) { return widget.mapTo(m_page.get(), QPoint()).y(); };
-        const auto& heading = user::control<QLabel>(*m_page, "Change while it runs");
+        const auto& heading = user::control<QLabel>(*m_page, "Network and faults");
         const auto& rounds = user::control<QSlider>(*m_page, "Steps between rounds");
         QTRY_VERIFY_WITH_TIMEOUT(topOf(rounds) < topOf(heading), kPatienceMs);
         startAndWaitForAScore();

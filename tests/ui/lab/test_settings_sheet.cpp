@@ -165,6 +165,23 @@ private Q_SLOTS:
         QVERIFY(settings().interventions.empty());
     }
 
+    void aDropoutAndTheChangeOfASiteCanBeScheduled()
+    {
+        QVERIFY(m_lab->settings().setField("faults", R"([{"at_s": 1, "kind": "crash", "workers": [0]}])").isEmpty());
+        const auto& table = user::control<QTableWidget>(*m_sheet, u"Scheduled faults"_s);
+        user::choose(*m_sheet, u"Kind of fault 1"_s, u"Link drops out"_s);
+        QVERIFY(settings().interventions.at(0).forS == 2.0);
+        user::choose(*m_sheet, u"Kind of fault 1"_s, u"Change a site’s link or PC"_s);
+        table.item(0, 2)->setText(u"1"_s);
+        table.item(0, 4)->setText(u"Dropouts: 0.2, PC: busy"_s);
+        const Intervention change = settings().interventions.at(0);
+        QCOMPARE(change.site, std::string("1"));
+        QVERIFY(change.dropouts == 0.2);
+        QVERIFY(change.pc == PcKind::busy);
+        QVERIFY(shows(u"Time busy"_s));
+        QVERIFY(!shows(u"Time switched off"_s));
+    }
+
     void aNoteAppearsDuringARun()
     {
         QVERIFY(!shows(u"next run"_s));

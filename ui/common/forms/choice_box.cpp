@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/choice_box.h"
 
-#include <QAbstractItemView>
+#include <QListView>
 #include <QStyleOptionComboBox>
 #include <QStylePainter>
 #include <QWheelEvent>
@@ -12,11 +12,43 @@ ChoiceBox::ChoiceBox(QWidget* parent) : QComboBox(parent)
 {
     setSizeAdjustPolicy(QComboBox::AdjustToContents);
     setFocusPolicy(Qt::StrongFocus);
+    connect(this, &QComboBox::activated, this, &ChoiceBox::activate);
+    connect(this, &QComboBox::currentIndexChanged, this, [this](int row) {
+        if (row != m_moreRow) {
+            m_lastChoice = row;
+        }
+    });
+}
+
+void ChoiceBox::addMoreItem()
+{
+    insertSeparator(count());
+    m_moreRow = count();
+    addItem(tr("More…"));
+}
+
+void ChoiceBox::activate(int row)
+{
+    if (row != m_moreRow) {
+        Q_EMIT chosen(itemData(row));
+        return;
+    }
+    setCurrentIndex(m_lastChoice);
+    QMetaObject::invokeMethod(
+        this, [this] { showList(true); }, Qt::QueuedConnection);  // The list is still closing.
 }
 
 void ChoiceBox::showPopup()
 {
+    showList(currentIndex() > m_moreRow);
+}
+
+void ChoiceBox::showList(bool showsAll)
+{
     Q_EMIT aboutToShowList();
+    for (int row = m_moreRow; m_moreRow >= 0 && row < count(); ++row) {
+        static_cast<QListView*>(view())->setRowHidden(row, (row == m_moreRow) == showsAll);
+    }
     view()->setMinimumWidth(sizeHint().width());
     QComboBox::showPopup();
 }

@@ -12,17 +12,25 @@ class ChoiceBox : public QComboBox {
 public:
     explicit ChoiceBox(QWidget* parent);
 
+    /// Adds the item "More…". The list hides the items after it, unless one of them is the current one.
+    void addMoreItem();
     void showPopup() override;
 
 Q_SIGNALS:
     void aboutToShowList();
+    void chosen(const QVariant& value);  ///< Like activated(), but never for "More…".
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
 
 private:
+    void activate(int row);
+    void showList(bool showsAll);
     [[nodiscard]] QString withoutRemark(const QString& text) const;
+
+    int m_moreRow = -1;
+    int m_lastChoice = -1;  ///< The current row, apart from "More…".
 };
 
 }  // namespace gossip::ui

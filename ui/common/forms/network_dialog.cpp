@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/network_dialog.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "engine/run/run.h"
 #include "engine/scenario/key_labels.h"
 #include "engine/scenario/measured_network.h"
-#include "engine/scenario/ping_output.h"
+#include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/forms/choice_box.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/value_text.h"
+#include "ui/common/intervention_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/session/dataset_loader.h"
@@ -19,12 +22,14 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <memory>
 #include <utility>
 
 namespace gossip::ui {
@@ -61,6 +66,12 @@ FieldInfo pingLossField()
                           "The lost pings of those sent, such as 1/157. Windows rounds its percentage down."));
 }
 
+FieldInfo dropoutsField()
+{
+    return rewordedKey("network.dropouts", QT_TRANSLATE_NOOP("engine", "Dropouts"),
+                       QT_TRANSLATE_NOOP("engine", "The share of the time for which a site’s link is down."));
+}
+
 FieldInfo siteCountField()
 {
     return rewordedKey("workers.count", QT_TRANSLATE_NOOP("engine", "Workers"),
@@ -94,35 +105,38 @@ QLineEdit* lineEditOf(const FieldEditor& field)
 
 }  // namespace
 
-NetworkDialog::NetworkDialog(Target target, QWidget* parent)
+NetworkDialog::NetworkDialog(Target target, QWidget* parent, AssumedStep assumedStep)
     : QDialog(parent),
       m_target(std::move(target)),
+      m_assumedStep(m_target.hasAssumedStepTime ? assumedStep : AssumedStep::keep),
+      m_network(measuredNetworkOf(m_target.scenario)),
       m_pingStatus(makePlainLabel({}, "muted")),
       m_stepStatus(makePlainLabel({}, "muted")),
-      m_refusal(makePlainLabel({}, "error"))
+      m_refusal(makePlainLabel({}, "error")),
+      m_useMeasuredStep(new QPushButton(tr("Use this step time")))
 {
     setWindowTitle(tr("My network"));
     setMinimumWidth(kNetworkDialogWidth.rounded());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 20, 24, 16);
-    MeasuredNetwork network = measuredNetworkOf(m_target.scenario);
-    QString advice = tr(
-        "Send a few hundred pings over your slowest link, and paste the output; it serves all links. Ping covers both "
-        "directions, so the Lab will show about half of its time and loss.");
+    QString advice = tr("Send a few hundred pings to each site, and paste the whole output. Ping covers both "
+                        "directions, so the Lab will show about half of its time and loss.");
     if (const std::optional<double> measuredMs = m_target.roundTripMs) {
-        network.roundTripMs = std::round(10.0 * *measuredMs) / 10.0;
+        m_network.roundTripMs = std::round(10.0 * *measuredMs) / 10.0;
         advice = tr("The round trip was measured on the slowest link between the connected PCs. Add the loss that ping "
                     "prints there, and the bandwidth; these values serve all links.");
     }
     column->addWidget(makePlainLabel(advice, "muted"));
     addPingOutput();
-    m_roundTrip = addField(roundTripField(), network.roundTripMs);
-    m_pingLoss = addField(pingLossField(), network.pingLoss);
-    m_bandwidth = addField(describeKey("network.bandwidth_mbps"), network.bandwidthMbps);
-    m_workers = addField(siteCountField(), network.workers);
+    m_roundTrip = addField(roundTripField(), m_network.roundTripMs);
+    m_pingLoss = addField(pingLossField(), m_network.pingLoss);
+    m_bandwidth = addField(describeKey("network.bandwidth_mbps"), m_network.bandwidthMbps);
+    m_dropouts = addField(dropoutsField(), m_network.dropouts);
+    column->addWidget(makeSeparatorLine());
+    m_workers = addField(siteCountField(), m_network.workers);
     m_workers->setHidden(m_target.hasFixedWorkers);
-    m_stepTime = addField(stepTimeField(), network.stepMs);
-    column->addWidget(m_stepStatus);
+    m_stepTime = addField(stepTimeField(), m_network.stepMs);
+    addStepStatus();
     column->addWidget(m_refusal);
     column->addStretch();
     addButtons();
@@ -133,13 +147,15 @@ NetworkDialog::NetworkDialog(Target target, QWidget* parent)
     m_roundTrip->editor()->setFocus(Qt::TabFocusReason);  // This reason selects the text, so that typing replaces it.
 }
 
-QPushButton* NetworkDialog::makeLink(std::function<Target()> target, QWidget* page)
+QPushButton* NetworkDialog::makeLink(std::function<Target()> target, QWidget* page, AssumedStep assumedStep)
 {
     auto* link = new QPushButton(tr("My network…"));
     setRole(link, "link");
     link->setToolTip(tr("Paste what ping prints between your sites, and enter their bandwidth."));
-    connect(link, &QPushButton::clicked, page, [target = std::move(target), page] {
-        auto* dialog = new NetworkDialog(target(), page);
+    const auto step = std::make_shared<AssumedStep>(assumedStep);
+    connect(link, &QPushButton::clicked, page, [target = std::move(target), page, step] {
+        auto* dialog = new NetworkDialog(target(), page, *step);
+        connect(dialog, &NetworkDialog::stepTimeAnswered, page, [step] { *step = AssumedStep::keep; });
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->open();
     });
@@ -161,6 +177,74 @@ FieldEditor* NetworkDialog::addField(const FieldInfo& field, double value)
     return editor;
 }
 
+QWidget* NetworkDialog::makeSiteChoice()
+{
+    auto* box = new ChoiceBox(this);
+    box->setAccessibleName(tr("For"));
+    box->addItem(tr("All sites"), QString());
+    for (const auto& [site, workers] : allSites(m_target.scenario.workers)) {
+        box->addItem(titleOfSite(m_target.scenario, site), QString::fromStdString(site));
+    }
+    connect(box, &ChoiceBox::chosen, this, [this, box](const QVariant& site) {
+        if (!commitFields()) {
+            box->setCurrentIndex(std::max(0, box->findData(QString::fromStdString(m_site))));
+            return;
+        }
+        m_site = site.toString().toStdString();
+        m_pingStatus->clear();
+        showLink();
+    });
+    return box;
+}
+
+void NetworkDialog::showLink()
+{
+    const auto found = std::ranges::find(m_network.sites, m_site, &MeasuredSite::name);
+    const MeasuredSite own = found == m_network.sites.end() ? MeasuredSite() : *found;
+    showNumberInField(*m_roundTrip, own.roundTripMs.value_or(m_network.roundTripMs));
+    showNumberInField(*m_pingLoss, own.pingLoss.value_or(m_network.pingLoss));
+    showNumberInField(*m_bandwidth, own.bandwidthMbps.value_or(m_network.bandwidthMbps));
+    showNumberInField(*m_dropouts, own.dropouts.value_or(m_network.dropouts));
+}
+
+/// A site keeps only the values that differ from those of all sites, so that the others go on following these.
+void NetworkDialog::storeLink()
+{
+    if (m_site.empty()) {
+        m_network.roundTripMs = numberOfField(*m_roundTrip);
+        m_network.pingLoss = numberOfField(*m_pingLoss);
+        m_network.bandwidthMbps = numberOfField(*m_bandwidth);
+        m_network.dropouts = numberOfField(*m_dropouts);
+        return;
+    }
+    const auto own = [](const FieldEditor* field, double usual) {
+        const double value = numberOfField(*field);
+        return value == usual ? std::nullopt : std::optional(value);
+    };
+    std::erase_if(m_network.sites, [this](const MeasuredSite& site) { return site.name == m_site; });
+    const MeasuredSite site{m_site, own(m_roundTrip, m_network.roundTripMs), own(m_pingLoss, m_network.pingLoss),
+                            own(m_bandwidth, m_network.bandwidthMbps), own(m_dropouts, m_network.dropouts)};
+    if (site != MeasuredSite{m_site}) {
+        m_network.sites.push_back(site);
+    }
+}
+
+/// Takes what has been typed into m_network. Returns false if a field has refused its text.
+bool NetworkDialog::commitFields()
+{
+    for (FieldEditor* field : findChildren<FieldEditor*>()) {
+        field->commit();
+        if (field->hasRejectedText()) {
+            field->editor()->setFocus();
+            return false;
+        }
+    }
+    storeLink();
+    m_network.workers = int(numberOfField(*m_workers));
+    m_network.stepMs = numberOfField(*m_stepTime);
+    return true;
+}
+
 void NetworkDialog::addPingOutput()
 {
     auto* paste = new QPushButton(tr("Paste ping’s output"));
@@ -170,6 +254,7 @@ void NetworkDialog::addPingOutput()
     auto* box = new QHBoxLayout(row);
     box->setContentsMargins(0, 6, 0, 6);
     box->setSpacing(12);
+    box->addWidget(makeSiteChoice());
     box->addWidget(paste);
     box->addWidget(m_pingStatus, 1);
     layout()->addWidget(row);
@@ -202,22 +287,61 @@ void NetworkDialog::takePingOutput(const QString& text)
             tr("Read the round trip. The line with the packets is missing, so the loss is as before."));
         return;
     }
+    if (ping->dropouts) {
+        takeDropouts(*ping->dropouts);
+        return;
+    }
     const auto [sent, lost] = *ping->counts;
     showNumberInField(*m_pingLoss, double(lost) / sent);
+    showNumberInField(*m_dropouts, 0.0);
     m_pingStatus->setText(tr("Read the round trip, and that %1 of %2 pings were lost.").arg(lost).arg(sent));
 }
 
-/// The measured time replaces only one that the user has not given.
+void NetworkDialog::takeDropouts(const PingSummary::Dropouts& dropouts)
+{
+    // If all sites drop out, a ping meets the dropouts of two of them.
+    const double share = m_site.empty() ? shareOfEachOfTwo(dropouts.share) : dropouts.share;
+    showNumberInField(*m_dropouts, std::min(share, kMaxFaultShare));
+    showNumberInField(*m_pingLoss, dropouts.otherLoss);
+    // A scenario has one mean length for all sites.
+    m_pingedDropouts[m_site] = dropouts;
+    double seconds = 0.0;
+    int count = 0;
+    for (const auto& [site, pinged] : m_pingedDropouts) {
+        seconds += pinged.seconds;
+        count += pinged.count;
+    }
+    const FieldInfo length = describeKey("network.dropout_s");
+    m_network.dropoutS = std::clamp(seconds / count, length.minimum, length.maximum);
+    m_pingStatus->setText(tr("Read the round trip and the loss. Dropouts: %1, for %2 in all.")
+                              .arg(QString::number(dropouts.count), secondsText(dropouts.seconds, 1.0)));
+}
+
+void NetworkDialog::addStepStatus()
+{
+    setRole(m_useMeasuredStep, "link");
+    m_useMeasuredStep->setAutoDefault(false);
+    connect(m_useMeasuredStep, &QPushButton::clicked, this,
+            [this] { showNumberInField(*m_stepTime, *m_measuredStepMs); });
+    auto* row = new QWidget;
+    auto* box = new QHBoxLayout(row);
+    box->setContentsMargins({});
+    box->addWidget(m_stepStatus, 1);
+    box->addWidget(m_useMeasuredStep);
+    layout()->addWidget(row);
+    m_useMeasuredStep->setEnabled(false);
+    row->setVisible(m_target.scenario.workload == Workload::training);
+}
+
 void NetworkDialog::measureStepTime()
 {
     const Scenario& scenario = m_target.scenario;
-    m_stepStatus->setVisible(scenario.workload == Workload::training);
     if (scenario.workload != Workload::training) {
+        m_assumedStep = AssumedStep::keep;
         return;
     }
-    m_awaitsStepTime = m_target.hasAssumedStepTime;
     m_stepStatus->setText(tr("Measuring a step on this PC…"));
-    connect(lineEditOf(*m_stepTime), &QLineEdit::textChanged, this, [this] { m_awaitsStepTime = false; });
+    connect(lineEditOf(*m_stepTime), &QLineEdit::textChanged, this, [this] { m_assumedStep = AssumedStep::keep; });
     const auto measure = [scenario, &loader = *m_target.loader](const std::stop_token& stop) -> Result<double> {
         GOSSIP_TRY_ASSIGN(DatasetPtr dataset,
                           loader.load(scenario, [&stop](double) { return !stop.stop_requested(); }));
@@ -233,20 +357,47 @@ void NetworkDialog::measureStepTime()
 
 void NetworkDialog::showStepTime(const Result<double>& stepMs)
 {
-    const bool wasAwaited = std::exchange(m_awaitsStepTime, false);
     const bool isApplyPending = std::exchange(m_isApplyPending, false);
     if (!stepMs) {
+        m_assumedStep = AssumedStep::keep;
         m_stepStatus->setText(tr("The step time could not be measured. %1").arg(engineText(stepMs.error())));
         return;
     }
     const QString rounded = QString::number(*stepMs, 'g', *stepMs < 100.0 ? 2 : 6);
+    m_measuredStepMs = rounded.toDouble();
     m_stepStatus->setText(tr("A step takes %1 ms on this PC.").arg(rounded));
-    if (wasAwaited) {
-        showNumberInField(*m_stepTime, rounded.toDouble());
+    m_useMeasuredStep->setEnabled(true);
+    if (m_assumedStep == AssumedStep::measure) {
+        showNumberInField(*m_stepTime, *m_measuredStepMs);
+        m_assumedStep = AssumedStep::keep;
     }
     if (isApplyPending && isVisible()) {
         accept();
     }
+}
+
+void NetworkDialog::askForStepTime()
+{
+    const QString measured = numberText(*m_measuredStepMs, 6);
+    const QString assumed = numberText(m_network.stepMs, 6);
+    auto* question = new QMessageBox(QMessageBox::NoIcon, windowTitle(),
+                                     tr("Which protocol is fastest depends on the step time. A step takes %1 ms on "
+                                        "this PC, but %2 ms are assumed. Use the measured time, also in the Lab?")
+                                         .arg(measured, assumed),
+                                     QMessageBox::NoButton, this);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    QPushButton* use = question->addButton(tr("Use %1 ms").arg(measured), QMessageBox::AcceptRole);
+    question->addButton(tr("Keep %1 ms").arg(assumed), QMessageBox::RejectRole);
+    question->setDefaultButton(use);
+    connect(question, &QDialog::finished, this, [this, question, use] {
+        if (question->clickedButton() == use) {
+            showNumberInField(*m_stepTime, *m_measuredStepMs);
+        }
+        m_assumedStep = AssumedStep::keep;
+        Q_EMIT stepTimeAnswered();
+        accept();
+    });
+    question->open();
 }
 
 void NetworkDialog::addButtons()
@@ -270,22 +421,17 @@ bool NetworkDialog::event(QEvent* event)
 
 void NetworkDialog::accept()
 {
-    for (FieldEditor* field : findChildren<FieldEditor*>()) {
-        field->commit();
-        if (field->hasRejectedText()) {
-            field->editor()->setFocus();
-            return;
-        }
-    }
-    m_isApplyPending = m_awaitsStepTime;
-    if (m_isApplyPending) {
+    if (!commitFields()) {
         return;
     }
-    const QString refusal = m_target.apply({.roundTripMs = numberOfField(*m_roundTrip),
-                                            .pingLoss = numberOfField(*m_pingLoss),
-                                            .bandwidthMbps = numberOfField(*m_bandwidth),
-                                            .workers = int(numberOfField(*m_workers)),
-                                            .stepMs = numberOfField(*m_stepTime)});
+    if (m_assumedStep != AssumedStep::keep) {
+        m_isApplyPending = !m_measuredStepMs;
+        if (m_measuredStepMs) {
+            askForStepTime();
+        }
+        return;
+    }
+    const QString refusal = m_target.apply(m_network);
     m_refusal->setText(refusal);
     if (refusal.isEmpty()) {
         QDialog::accept();

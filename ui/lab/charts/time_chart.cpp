@@ -5,6 +5,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
+#include "ui/lab/charts/fault_strip.h"
 #include "ui/plot_layout/label_layout.h"
 #include "ui/report/figure_parts.h"
 
@@ -30,6 +31,7 @@ constexpr int kChartTextSize = 11;
 constexpr double kChartRowHeight = 17.0;
 constexpr double kLineLabelHeight = kChartRowHeight - 3.0;
 constexpr double kValueLabelWidth = 38.0;
+constexpr double kFaultStripHeight = 6.0;
 constexpr double kHeadroom = 2.0;  // In pixels, for a line at the very top.
 
 const TextOf kWindowText = [](const LocalizedText& text) { return engineText(text); };
@@ -263,6 +265,9 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
         drawBand(line, m_axes, canvas);
     }
     painter->restore();
+    QRectF strip = plotRect().translated(0.0, -1.0);
+    strip.setTop(strip.bottom() - scaled(kFaultStripHeight));
+    paintFaultStrip(*painter, strip, m_randomFaults, m_axes.x);
     painter->setFont(uiFont(int(kChartTextSize * m_magnification)));
     if (m_inView.lines.empty()) {
         painter->setPen(theme().muted);

@@ -38,6 +38,10 @@ public:
     void setLabelsBeside(bool isBeside) { m_hasLabelsBeside = isBeside; }
     /// Takes effect with the next figure. A chart below another needs no labels of its own for the same faults.
     void setLabeling(int labelWidth, bool labelsFaults);
+    /// Takes effect with the next figure. The random \p faults are ranges of the horizontal axis, and are drawn as one
+    /// strip along it.
+    void setRandomFaults(std::vector<ChartRange> faults) { m_randomFaults = std::move(faults); }
+    [[nodiscard]] const std::vector<ChartRange>& randomFaults() const { return m_randomFaults; }
     [[nodiscard]] const report::LineFigure& figure() const { return m_figure; }
     [[nodiscard]] const Axes& axes() const { return m_axes; }  ///< Their ranges are those in view.
     void setZoom(const ChartZoom& zoom);
@@ -99,6 +103,7 @@ private:
     report::LineFigure m_inView;  ///< The part of m_figure that m_zoom leaves.
     AxisMap m_wholeAxis;          ///< The horizontal axis without the zoom.
     ChartZoom m_zoom;
+    std::vector<ChartRange> m_randomFaults;
     std::optional<double> m_dragX;  ///< In pixels: where the pointer was last seen, while it drags.
     QString m_emptyText;
     Axes m_axes;  ///< Its positions are in points, as in reports. pixelsPerPoint() converts them.

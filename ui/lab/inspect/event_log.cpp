@@ -5,9 +5,12 @@
 #include "engine/report/report_format.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/intervention_text.h"
 #include "ui/common/theme/theme.h"
 
 #include <QHeaderView>
+
+#include <set>
 
 namespace gossip::ui {
 
@@ -74,6 +77,9 @@ QString loggedEventSubject(const Event& event, const Scenario& scenario)
     if (event.intervention && !event.intervention->workers.empty()) {
         return workerListText(scenario, event.intervention->workers);
     }
+    if (event.intervention && !event.intervention->site.empty()) {
+        return titleOfSite(scenario, event.intervention->site);
+    }
     const QString subject = QString::fromStdString(event.subject);
     if (subject == QLatin1String("network")) {
         return EventLog::tr("network");
@@ -85,6 +91,20 @@ QString loggedEventSubject(const Event& event, const Scenario& scenario)
     const int worker = subject.toInt(&isNumber);
     const bool isWorker = isNumber && !isNodeEvent(event);  // The name of a PC may be a number too.
     return isWorker ? workerText(scenario, worker) : subject;
+}
+
+/// Returns true if \p event belongs to a random fault, as the restart after a switch-off does.
+/// \param switchedOff  The workers whose restart is still to come. It is updated.
+bool isOfRandomFault(const Event& event, std::set<int>& switchedOff)
+{
+    if (event.kind == EventKind::rejoined && event.worker) {
+        return switchedOff.erase(*event.worker) > 0;
+    }
+    const bool isRandom = event.intervention && event.intervention->isRandom;
+    if (isRandom && event.intervention->kind == InterventionKind::crash) {
+        switchedOff.insert(event.intervention->workers.begin(), event.intervention->workers.end());
+    }
+    return isRandom;
 }
 
 }  // namespace
@@ -99,6 +119,8 @@ EventLog::EventLog(const std::vector<Event>& events, const Scenario& scenario, Q
     header()->resizeSection(kEventTimeColumn, kEventTimeWidth.rounded());
     header()->resizeSection(kEventSourceColumn, kEventSourceWidth.rounded());
     QList<QTreeWidgetItem*> rows;
+    QList<QTreeWidgetItem*> randomRows;
+    std::set<int> switchedOff;
     for (const Event& logged : events) {
         const QString what = loggedEventText(logged);
         auto* row =
@@ -107,9 +129,17 @@ EventLog::EventLog(const std::vector<Event>& events, const Scenario& scenario, Q
         if (logged.kind == EventKind::diverged || logged.kind == EventKind::failed) {
             row->setForeground(kEventTextColumn, theme().failedText);
         }
-        rows << row;
+        (isOfRandomFault(logged, switchedOff) ? randomRows : rows) << row;
     }
     addTopLevelItems(rows);
+    if (!randomRows.isEmpty()) {
+        const QString title = tr("Random faults: the latest %1 events").arg(fixedText(double(randomRows.size()), 0));
+        auto* folded = new QTreeWidgetItem(this, QStringList{title});
+        folded->addChildren(randomRows);
+        folded->setFirstColumnSpanned(true);
+        setRootIsDecorated(true);
+        header()->resizeSection(kEventTimeColumn, kEventTimeWidth.rounded() + 2 * indentation());
+    }
 }
 
 }  // namespace gossip::ui

@@ -10,7 +10,7 @@
 
 namespace gossip::ui {
 
-/// A table of a run's events, oldest first.
+/// A table of a run's events, oldest first. Those of random faults are folded into one last row.
 class EventLog : public QTreeWidget {
     Q_OBJECT
 public:

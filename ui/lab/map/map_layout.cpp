@@ -202,15 +202,24 @@ std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus,
     return places;
 }
 
-/// The server stands in the middle, unless a single worker does.
-QRectF serverPlace(int workers, const QRectF& bounds)
+/// The server's card stands in the middle, unless a single worker does. It is as large as \p workers leave room for.
+QRectF serverPlace(const std::vector<QRectF>& workers, const QRectF& bounds)
 {
-    const double diameter = std::min(bounds.width(), bounds.height()) / 9.0;
+    constexpr double kAspect = 0.5;
+    constexpr double kMargin = 5.0;
+    const double side = std::min(bounds.width(), bounds.height());
     QPointF center = bounds.center();
-    if (workers == 1) {
-        center.setX(bounds.left() + diameter / 2.0);
+    double width = side / 3.5;
+    if (workers.size() == 1) {
+        center.setX((bounds.left() + workers.front().left()) / 2.0);
     }
-    return centeredAt(center, {diameter, diameter});
+    for (const QRectF& worker : workers) {
+        const double besideIt = std::abs(worker.center().x() - center.x()) - worker.width() / 2.0 - kMargin;
+        const double aboveIt = std::abs(worker.center().y() - center.y()) - worker.height() / 2.0 - kMargin;
+        width = std::min(width, 2.0 * std::max(besideIt, aboveIt / kAspect));
+    }
+    width = std::max(width, side / 8.0);
+    return centeredAt(center, {width, kAspect * width});
 }
 
 // --- The playground's cards. Their centers are first placed in the square from -1 to 1. ---
@@ -387,7 +396,7 @@ MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRec
         layout.replicas.insert(layout.replicas.begin(), hub);
     }
     if (hasServer) {
-        layout.replicas.push_back(serverPlace(workers, bounds));
+        layout.replicas.push_back(serverPlace(layout.replicas, bounds));
     }
     return layout;
 }

@@ -159,7 +159,7 @@ QString MapPanel::caption(std::optional<double> momentS) const
         const auto tested =
             std::ranges::count_if(record.workers, [](const WorkerRow& row) { return row.testAccuracy.has_value(); });
         if (tested < record.metrics.workersAlive) {
-            return tr("To save time, only %1 are tested. Gray: distance from the mean.").arg(tested);
+            return tr("To save time, only %1 are tested. The others are gray.").arg(tested);
         }
     }
     if (m_lab.shownScenario().workload == Workload::averaging) {
@@ -205,12 +205,12 @@ void MapPanel::activate(int replica)
     if (isEditingLinks()) {
         return pickLinkEnd(replica);
     }
-    if (replica < effectiveWorkerCount(m_lab.shownScenario())) {  // The server has no curves of its own.
-        m_lab.pickWorker(replica);
-    }
+    // The server has no curves of its own, and the link of all sites.
+    const bool isWorker = replica < effectiveWorkerCount(m_lab.shownScenario());
+    m_lab.pickWorker(isWorker ? std::optional(replica) : std::nullopt);
     if (isCard && !m_map->enlargedWorker()) {
         m_map->setEnlargedWorker(replica);
-    } else {
+    } else if (m_lab.history().selected()) {  // Before a run, the menu would offer nothing, and swallow the next click.
         showReplicaMenu(replica);
     }
 }

@@ -32,8 +32,7 @@ constexpr double kTileNameHeight = 14.0;
 constexpr double kTilesTop = 52.0;
 constexpr std::size_t kTilesPerRow = 3;
 
-constexpr double kFarthestWorkerShade = 0.6;  // The text on a darker circle would be hard to read.
-constexpr double kDownCardOpacity = 0.25;     // For the contents of the card of a worker that is down.
+constexpr double kDownCardOpacity = 0.25;  // For the contents of the card of a worker that is down.
 
 /// Draws a check or a cross on a disk. The shapes differ so that the marks do not depend on color vision.
 void paintCheckOrCross(QPainter& painter, const QPointF& center, bool isRight)
@@ -135,17 +134,6 @@ const WorkerRow* workerRowIn(const std::shared_ptr<const Record>& record, std::s
         return nullptr;
     }
     return &record->workers[worker];
-}
-
-/// Returns \p distance as a share of the largest distance from the mean in \p record.
-double shareOfLargestDistance(double distance, const Record& record)
-{
-    double largest = 0.0;
-    for (const WorkerRow& row : record.workers) {
-        largest = std::max(largest, row.distanceToMean.value_or(0.0));
-    }
-    const double share = distance / largest;
-    return std::isfinite(share) ? share : 0.0;
 }
 
 QString outputModelTitle(const Scenario& scenario, const Record& record)
@@ -308,8 +296,7 @@ void ReplicaPainter::showInitialValue(std::size_t worker, Appearance& appearance
     }
 }
 
-/// Gives \p appearance the worker's score or, in a workload without data, its value and sum-weight. A worker that was
-/// left out of the evaluation gets its distance from the mean.
+/// Gives \p appearance the worker's score or, in a workload without data, its value and sum-weight.
 void ReplicaPainter::showMeasurement(std::size_t worker, const LabMoment& moment, Appearance& appearance) const
 {
     const WorkerRow* scored = workerRowIn(moment.scored, worker);
@@ -325,9 +312,6 @@ void ReplicaPainter::showMeasurement(std::size_t worker, const LabMoment& moment
             const int digits = weight < 0.01 ? 2 : 3;  // Leading zeros take room.
             appearance.weight = numberText(weight, digits);
         }
-    } else if (scored != nullptr && measured != nullptr && measured->distanceToMean) {
-        appearance.distance = numberText(measured->distanceToMean, 2);
-        appearance.distanceShare = shareOfLargestDistance(*measured->distanceToMean, *moment.measured);
     } else if (!moment.measured) {
         showInitialValue(worker, appearance);
     }
@@ -360,6 +344,9 @@ ReplicaPainter::Appearance ReplicaPainter::appearanceOf(int replica, const LabMo
     if (isAffected(status, LabFault::disconnect, replica)) {
         appearance.fault = tr("disconnected");
         appearance.faultColor = theme().cut;
+    } else if (status.interventions->isInDropout(replica)) {
+        appearance.fault = tr("link down");
+        appearance.faultColor = theme().cut;
     }
     showMeasurement(index, *moment, appearance);
     return appearance;
@@ -371,9 +358,11 @@ void ReplicaPainter::paint(QPainter& painter, const MapLayout& layout, int repli
     const Appearance appearance = appearanceOf(replica, moment);
     const bool isWorker = replica < effectiveWorkerCount(m_scenario);
     painter.save();
-    if (isWorker && m_boundaries) {
+    if (!isWorker) {
+        paintServer(painter, place, appearance);
+    } else if (m_boundaries) {
         m_boundaries->paintWorker(painter, place.toRect(), replica, boundaryCard(replica, appearance));
-    } else if (!isWorker || layout.shape == MapLayout::Shape::circle) {
+    } else if (layout.shape == MapLayout::Shape::circle) {
         paintCircle(painter, place, layout.nameHeight, replica, appearance);
     } else if (layout.shape == MapLayout::Shape::imageCard) {
         scaleCardTo(painter, place, MapLayout::kImageCardSize);
@@ -493,6 +482,22 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Appeara
     }
 }
 
+void ReplicaPainter::paintServer(QPainter& painter, const QRectF& place, const Appearance& appearance) const
+{
+    painter.setPen(appearance.isHealthy() ? QPen(theme().border, 1.0) : QPen(appearance.faultColor, 2.0));
+    painter.setBrush(appearance.isDown ? theme().grid : theme().panel);
+    painter.drawRoundedRect(place, place.height() / 6.0, place.height() / 6.0);
+    const int fontSize = std::clamp(int(place.width() / 4.6), 1, 15);
+    const QPointF halfLine(0.0, appearance.isHealthy() ? 0.0 : 0.6 * fontSize);
+    painter.setFont(unscaledFont(fontSize, true));
+    painter.setPen(theme().ink);
+    painter.drawText(place.translated(-halfLine), Qt::AlignCenter,
+                     RunTexts::replicaTitle(m_scenario, m_scenario.workers.count));
+    painter.setFont(unscaledFont(std::max(1, fontSize - 2), true));
+    painter.setPen(appearance.captionColor());
+    drawElided(painter, place.translated(halfLine), Qt::AlignCenter, appearance.fault);
+}
+
 void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
 {
     // The image is painted as a brush, so that it gets the rounded corners of the tile.
@@ -531,56 +536,38 @@ QBrush ReplicaPainter::circleBrush(const QRectF& place, const Appearance& appear
     return gauge;
 }
 
-/// Draws a worker as a circle, or the server as a rounded square.
 void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
                                  const Appearance& appearance) const
 {
     constexpr double kMinDiameterForText = 30.0;
-    const bool isServer = replica == effectiveWorkerCount(m_scenario);
-    const bool isUntestedWorker =
-        m_scenario.workload == Workload::training && !isServer && appearance.scored == nullptr;
+    const bool isUntestedWorker = m_scenario.workload == Workload::training && appearance.scored == nullptr;
     if (!appearance.isHealthy()) {
         painter.setPen(QPen(appearance.faultColor, std::min(2.5, place.width() / 5.0)));
         painter.setBrush(circleBrush(place, appearance));
     } else if (isUntestedWorker) {
         painter.setPen(Qt::NoPen);  // An untested worker must not look like an empty gauge.
-        painter.setBrush(blendColors(theme().grid, theme().resting, kFarthestWorkerShade * appearance.distanceShare));
+        painter.setBrush(theme().grid);
     } else {
         painter.setPen(QPen(theme().border, 1.0));
         painter.setBrush(circleBrush(place, appearance));
     }
-    const double rounding = isServer ? place.width() / 6.0 : place.width() / 2.0;
-    painter.drawRoundedRect(place, rounding, rounding);
+    painter.drawEllipse(place);
     if (appearance.isDown) {
         const double inset = place.width() * 0.33;
         const QRectF cross = place.adjusted(inset, inset, -inset, -inset);
         painter.drawLine(cross.topLeft(), cross.bottomRight());
         painter.drawLine(cross.bottomLeft(), cross.topRight());
     } else if (place.width() >= kMinDiameterForText) {
-        paintCircleText(painter, place, isServer, appearance);
+        paintCircleText(painter, place, appearance);
     }
-    if (!isServer) {
-        paintCircleName(painter, place, nameHeight, replica, appearance);
-    }
+    paintCircleName(painter, place, nameHeight, replica, appearance);
 }
 
-void ReplicaPainter::paintCircleText(QPainter& painter, const QRectF& place, bool isServer,
-                                     const Appearance& appearance) const
+void ReplicaPainter::paintCircleText(QPainter& painter, const QRectF& place, const Appearance& appearance) const
 {
     constexpr double kMinDiameterForWeight = 50.0;
-    if (!appearance.distance.isEmpty()) {
-        painter.setFont(unscaledFont(int(place.width() / 3.7)));
-        painter.setPen(theme().ink);
-        painter.drawText(place, Qt::AlignCenter, appearance.distance);
-        return;
-    }
-    QString text = appearance.number;
-    double fontSize = place.width() / 3.7;
-    if (isServer) {
-        text = RunTexts::replicaTitle(m_scenario, m_scenario.workers.count);
-        fontSize = place.width() / 4.4;
-    }
-    painter.setFont(unscaledFont(int(fontSize), true));
+    const QString& text = appearance.number;
+    painter.setFont(unscaledFont(int(place.width() / 3.7), true));
     painter.setPen(appearance.fill.isValid() ? heatTextColor(appearance.fill) : theme().ink);
     const bool showsWeight = !appearance.weight.isEmpty() && place.width() >= kMinDiameterForWeight;
     if (!showsWeight) {

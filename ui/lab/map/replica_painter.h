@@ -56,9 +56,7 @@ private:
         QString fault;      ///< Empty if the replica is healthy.
         QColor faultColor;  ///< For the fault's text and the outline.
         bool isDown = false;
-        QColor fill;                 ///< Stands for the value in averaging, and is invalid otherwise.
-        QString distance;            ///< The distance from the mean, for a worker that was left out of the evaluation.
-        double distanceShare = 0.0;  ///< That distance as a share of the largest one.
+        QColor fill;  ///< Stands for the value in averaging, and is invalid otherwise.
 
         [[nodiscard]] bool isHealthy() const { return fault.isEmpty(); }
         [[nodiscard]] QColor captionColor() const;
@@ -74,12 +72,13 @@ private:
     [[nodiscard]] BoundaryCards::Card boundaryCard(int worker, const Appearance& appearance) const;
     void paintImageCard(QPainter& painter, int worker, const Appearance& appearance) const;
     void paintClassCard(QPainter& painter, int worker, const Appearance& appearance) const;
+    void paintServer(QPainter& painter, const QRectF& place, const Appearance& appearance) const;
     void paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const;
 
     [[nodiscard]] QBrush circleBrush(const QRectF& place, const Appearance& appearance) const;
     void paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
                      const Appearance& appearance) const;
-    void paintCircleText(QPainter& painter, const QRectF& place, bool isServer, const Appearance& appearance) const;
+    void paintCircleText(QPainter& painter, const QRectF& place, const Appearance& appearance) const;
     void paintCircleName(QPainter& painter, const QRectF& place, double nameHeight, int worker,
                          const Appearance& appearance) const;
 

@@ -6,8 +6,8 @@
 #include "ui/common/cluster/node_session.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
+#include "ui/lab/map/condition_labels.h"
 #include "ui/lab/session/lab_session.h"
-#include "ui/lab/session/run_texts.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -44,15 +44,32 @@ TopologySpec drawnTopology(const Scenario& scenario, std::size_t changeCount)
     return spec;
 }
 
-QColor mapLinkColor(bool isCut, bool isSlow)
+bool isPoorLink(const NetworkSpec& link)
 {
-    if (isCut) {
-        return theme().cut;
+    constexpr double kNoticeableLatencyMs = 10.0;
+    constexpr double kAmpleBandwidthMbps = 100.0;
+    const bool isNarrow = link.bandwidthMbps > 0.0 && link.bandwidthMbps < kAmpleBandwidthMbps;
+    const bool isLossy = link.packetLoss > 0.0 || link.loss > 0.0 || link.dropouts > 0.0;
+    return isNarrow || isLossy || link.latencyMs >= kNoticeableLatencyMs;
+}
+
+/// The patterns differ too, so that the states do not depend on color vision.
+QPen mapLinkPen(WorkerMap::LinkState state, double width, bool isIdle)
+{
+    QPen pen(theme().dark ? theme().muted : theme().border, width);
+    float opacity = 0.5F;
+    if (state == WorkerMap::LinkState::poor) {
+        pen = QPen(theme().slowText, width, Qt::DashLine, Qt::FlatCap);
+        opacity = 0.7F;
+    } else if (state == WorkerMap::LinkState::down) {
+        pen = QPen(theme().cut, 1.5 * width, Qt::SolidLine, Qt::RoundCap);
+        pen.setDashPattern({0.1, 3.0});
+        opacity = 0.9F;
     }
-    if (isSlow) {
-        return theme().slow;
-    }
-    return theme().dark ? theme().muted : theme().border;
+    QColor color = pen.color();
+    color.setAlphaF(isIdle ? 0.15F : opacity);
+    pen.setColor(color);
+    return pen;
 }
 
 }  // namespace
@@ -85,7 +102,7 @@ void WorkerMap::rebuild()
 {
     const Scenario& scenario = m_lab.shownScenario();
     m_replicas = ReplicaPainter(scenario, m_lab.shownDataset(), m_lab.isLoadingPreview());
-    m_layout = layOutMap(scenario, m_replicas.shape(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
+    placeReplicas();
     m_frameTimer.setInterval(paceOf(scenario) == RunPace::fullSpeed ? kFullSpeedMapFrameMs : kMapFrameMs);
     m_animator.clear();
     m_marked.reset();
@@ -96,6 +113,13 @@ void WorkerMap::rebuild()
     m_keyboardReplica = std::min(m_keyboardReplica, replicaCount() - 1);
     findLinks(0.0);
     refresh();
+}
+
+void WorkerMap::placeReplicas()
+{
+    const double top = 4.0 + (m_hasCommonLabel ? conditionLabelHeight() : 0.0);
+    m_layout =
+        layOutMap(m_lab.shownScenario(), m_replicas.shape(), QRectF(rect()).adjusted(4.0, top, -4.0, -4.0), Px(17));
 }
 
 void WorkerMap::findLinks(double timeS)
@@ -143,6 +167,16 @@ void WorkerMap::refresh(std::optional<double> momentS)
     const LabMoment* shown = moment();
     if (shown != nullptr && m_lab.shownScenario().topologyChangeCountAt(shown->status.timeS) != m_topologyChanges) {
         findLinks(shown->status.timeS);
+    }
+    if (shown == nullptr) {
+        const Scenario& scenario = m_lab.shownScenario();
+        m_beforeRun = ActiveInterventions(scenario, findProtocol(scenario.protocol.id)->hasServer);
+    }
+    // The room stays during a run, so that the replicas do not jump whenever the network changes.
+    const bool hasCommonLabel = !commonConditionsText(shownInterventions()).isEmpty();
+    if (hasCommonLabel != m_hasCommonLabel && (hasCommonLabel || shown == nullptr)) {
+        m_hasCommonLabel = hasCommonLabel;
+        placeReplicas();
     }
     m_replicaLayer = {};
     update();
@@ -192,20 +226,34 @@ const LabMoment* WorkerMap::moment() const
     return m_momentS ? &m_pastMoment : &run->latest();
 }
 
+const ActiveInterventions& WorkerMap::shownInterventions() const
+{
+    const LabMoment* shown = moment();
+    return shown != nullptr ? *shown->status.interventions : m_beforeRun;
+}
+
+QStringList WorkerMap::describe(int replica) const
+{
+    QStringList lines = m_replicas.describe(replica, moment());
+    if (replica < effectiveWorkerCount(m_lab.shownScenario())) {
+        lines.insert(1, ownConditionsText(shownInterventions(), replica));
+        lines.removeAll(QString());
+    }
+    return lines;
+}
+
 void WorkerMap::paintEvent(QPaintEvent*)
 {
     if (m_replicaLayer.isNull()) {
-        paintReplicas();
+        paintLayers();
     }
     QPainter painter(this);
-    painter.fillRect(rect(), theme().panel);
+    painter.drawPixmap(0, 0, m_linkLayer);
     if (m_enlarged) {
         painter.drawPixmap(0, 0, m_replicaLayer);
         return;
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    m_replicas.paintBackdrop(painter, m_layout);
-    paintLinks(painter);
     if (!m_momentS) {
         paintDots(painter);
     }
@@ -258,8 +306,11 @@ const ClusterNodeStatus* WorkerMap::nodeOf(int replica) const
     return nullptr;
 }
 
-void WorkerMap::paintReplicas()
+void WorkerMap::paintLayers()
 {
+    m_linkLayer = QPixmap(size() * devicePixelRatioF());
+    m_linkLayer.setDevicePixelRatio(devicePixelRatioF());
+    m_linkLayer.fill(theme().panel);
     m_replicaLayer = QPixmap(size() * devicePixelRatioF());
     m_replicaLayer.setDevicePixelRatio(devicePixelRatioF());
     m_replicaLayer.fill(Qt::transparent);
@@ -272,6 +323,11 @@ void WorkerMap::paintReplicas()
     for (int replica = 0; replica < replicaCount(); ++replica) {
         m_replicas.paint(painter, m_layout, replica, moment());
     }
+    paintConditionLabels(painter, rect(), m_layout, effectiveWorkerCount(m_lab.shownScenario()), shownInterventions());
+    QPainter linkPainter(&m_linkLayer);
+    linkPainter.setRenderHint(QPainter::Antialiasing);
+    m_replicas.paintBackdrop(linkPainter, m_layout);
+    paintLinks(linkPainter);
 }
 
 /// Returns true if the protocol exchanges with a probability, and that is 0 at the moment shown.
@@ -286,12 +342,17 @@ bool WorkerMap::isGossipOff() const
     return probability == 0.0;
 }
 
-/// Returns true if a fault separates two replicas, or their real PCs cannot reach each other.
-bool WorkerMap::isLinkCut(int a, int b, const LabMoment* shown) const
+WorkerMap::LinkState WorkerMap::linkState(int a, int b) const
 {
-    if (shown != nullptr && !shown->status.interventions->canDeliver(a, b)) {
-        return true;
+    const ActiveInterventions& state = shownInterventions();
+    if (!state.canDeliver(a, b) || state.silenceBetween(a, b).exists() || arePcsApart(a, b)) {
+        return LinkState::down;
     }
+    return isPoorLink(state.link(a, b)) || isPoorLink(state.link(b, a)) ? LinkState::poor : LinkState::good;
+}
+
+bool WorkerMap::arePcsApart(int a, int b) const
+{
     const ClusterNodeStatus* first = nodeOf(a);
     const ClusterNodeStatus* second = nodeOf(b);
     if (first == nullptr || second == nullptr) {
@@ -324,24 +385,10 @@ void WorkerMap::paintLinks(QPainter& painter) const
     }
     const bool isThin = m_links.size() > kMaxThickLinks || shape() == MapLayout::Shape::boundaryCard;
     const double lineWidth = isThin ? 1.0 : 2.0;
-    const LabMoment* shown = moment();
-    const Scenario& scenario = m_lab.shownScenario();
-    const double latencyMs = shown != nullptr ? shown->status.network.latencyMs : scenario.network.latencyMs;
-    // The links count as slow if a message takes longer than a training step.
-    const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
+    const ActiveInterventions& state = shownInterventions();
     for (const auto& [a, b] : m_links) {
-        const bool isCut = isLinkCut(a, b, shown);
-        const bool isIdle =
-            shown != nullptr && (shown->status.interventions->isDown(a) || shown->status.interventions->isDown(b));
-        QColor color = mapLinkColor(isCut, isSlow);
-        color.setAlphaF(isIdle ? 0.15F : 0.5F);
-        painter.setPen(QPen(color, lineWidth, isCut ? Qt::DotLine : Qt::SolidLine));
+        painter.setPen(mapLinkPen(linkState(a, b), lineWidth, state.isDown(a) || state.isDown(b)));
         painter.drawPath(linkPath(a, b));
-    }
-    if (isSlow && !m_links.empty()) {
-        painter.setFont(uiFont(13, true));
-        painter.setPen(theme().slowText);
-        painter.drawText(rect(), Qt::AlignTop, tr("Slow links: %1").arg(RunTexts::latency(latencyMs)));
     }
 }
 

@@ -42,7 +42,11 @@ public:
     {
         return replica == m_enlarged ? enlargedPlaces()[0] : m_layout.replicas[std::size_t(replica)];
     }
-    [[nodiscard]] QStringList describe(int replica) const { return m_replicas.describe(replica, moment()); }
+    [[nodiscard]] QStringList describe(int replica) const;  ///< See ReplicaPainter::describe().
+    enum class LinkState { good, poor, down };
+    /// A link is poor if it loses anything, drops out or is slower than an office's. It is down if a fault or a dropout
+    /// separates two replicas, or their real PCs cannot reach each other.
+    [[nodiscard]] LinkState linkState(int a, int b) const;
     /// Returns the links of the topology, as pairs with the lower number first. It is empty if there are too many.
     [[nodiscard]] const std::set<std::pair<int, int>>& links() const { return m_links; }
     /// Returns 1 − |λ₂| of the mixing matrix if it alone decides how fast the workers agree: they only average, and
@@ -66,11 +70,13 @@ private:
     void addMessages();
     void paintLinks(QPainter& painter) const;
     void paintDots(QPainter& painter) const;
-    void paintReplicas();
+    void paintLayers();
+    void placeReplicas();
     void paintHighlights(QPainter& painter, std::optional<int> marked) const;
     [[nodiscard]] int replicaCount() const { return int(m_layout.replicas.size()); }
     [[nodiscard]] bool isGossipOff() const;
-    [[nodiscard]] bool isLinkCut(int a, int b, const LabMoment* shown) const;
+    [[nodiscard]] bool arePcsApart(int a, int b) const;
+    [[nodiscard]] const ActiveInterventions& shownInterventions() const;
     [[nodiscard]] QPainterPath linkPath(int a, int b) const;
     [[nodiscard]] const ClusterNodeStatus* nodeOf(int replica) const;
     [[nodiscard]] std::array<QRect, 2> enlargedPlaces() const;
@@ -90,7 +96,11 @@ private:
     std::optional<int> m_marked;
     std::optional<int> m_enlarged;
     int m_keyboardReplica = 0;
-    QPixmap m_replicaLayer;  ///< The replicas change less often than the dots move. Null if they must be drawn again.
+    ActiveInterventions m_beforeRun;  ///< The links and PCs of the shown scenario, while there is no moment().
+    bool m_hasCommonLabel = false;    ///< True if m_layout leaves room for the label of all sites.
+    // The links and the replicas change less often than the dots move between them.
+    QPixmap m_linkLayer;
+    QPixmap m_replicaLayer;  ///< Null if both must be drawn again.
     MessageAnimator m_animator;
     QElapsedTimer m_clock;
     QTimer m_frameTimer;

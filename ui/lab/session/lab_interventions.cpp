@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_interventions.h"
 
+#include "engine/core/spec/site_conditions.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "ui/lab/session/run_session.h"
 
@@ -79,12 +81,49 @@ bool hasStopped(const RunStatus& status, int replica)
     return state == WorkerState::diverged || state == WorkerState::crashed;
 }
 
+/// Sites with links of their own are common, and must not cost a look at every pair of replicas.
+bool mayHaveCutLinks(const ActiveInterventions& interventions)
+{
+    const auto cutsLinks = [](const InterventionInstance& each) {
+        return each.isActive() && each.intervention.cutsLinks();
+    };
+    return interventions.hasLinkFaults() &&
+           (interventions.worstSiteLink().losesEverything() || std::ranges::any_of(interventions.all(), cutsLinks));
+}
+
+/// A replay could not end a random fault early, because no schedule holds it.
+bool isRestorable(const Intervention& intervention)
+{
+    return !isSetting(intervention) && !intervention.isRandom;
+}
+
+/// Returns the values of \p site that have changed, apart from those that merely follow all sites.
+SiteSpec changedValuesOf(const std::string& site, const Scenario& before, const Scenario& after)
+{
+    const auto ownOf = [&site](const Scenario& scenario) {
+        return scenario.sites.contains(site) ? scenario.sites.at(site) : SiteSpec();
+    };
+    const SiteConditions now = gossip::conditionsOf(after, site);
+    SiteSpec changed;
+    const auto take = [&](auto member, auto value) {
+        if (ownOf(before).*member != ownOf(after).*member) {
+            changed.*member = value;
+        }
+    };
+    take(&SiteSpec::latencyMs, now.latencyMs);
+    take(&SiteSpec::bandwidthMbps, now.bandwidthMbps);
+    take(&SiteSpec::packetLoss, now.packetLoss);
+    take(&SiteSpec::dropouts, now.dropouts);
+    take(&SiteSpec::pc, now.pc);
+    return changed;
+}
+
 /// A replica counts as disconnected if it and those that it can reach are fewer than half of all replicas. Of two equal
 /// halves, the one without replica 0 counts as disconnected.
 bool isDisconnected(const RunStatus& status, int replica)
 {
     const int replicas = int(status.workers.size()) + (status.server ? 1 : 0);
-    if (!status.interventions->isPartitioned() && !status.interventions->hasLinkFaults()) {
+    if (!status.interventions->isPartitioned() && !mayHaveCutLinks(*status.interventions)) {
         return false;
     }
     int reached = 1;
@@ -153,10 +192,48 @@ std::optional<Intervention> settingIntervention(const Scenario& scenario, const 
         intervention.latencyMs = scenario.network.latencyMs;
     } else if (path == kBandwidthSliderKey) {
         intervention.bandwidthMbps = scenario.network.bandwidthMbps;
+    } else if (path == kDropoutsSliderKey) {
+        intervention.dropouts = scenario.network.dropouts;
+    } else if (path == kPcKindKey) {
+        intervention.pc = scenario.pc.kind;
     } else {
         return std::nullopt;
     }
     return intervention;
+}
+
+Intervention conditionsIntervention(const std::string& site, const SiteSpec& values)
+{
+    Intervention change;
+    change.kind = site.empty() ? InterventionKind::network : InterventionKind::site;
+    change.site = site;
+    change.latencyMs = values.latencyMs;
+    change.bandwidthMbps = values.bandwidthMbps;
+    change.packetLoss = values.packetLoss;
+    change.dropouts = values.dropouts;
+    change.pc = values.pc;
+    return change;
+}
+
+std::vector<Intervention> settingInterventions(const Scenario& before, const Scenario& after)
+{
+    std::vector<Intervention> changes;
+    for (const char* key : {kProbabilitySliderKey, kPacketLossSliderKey, kLossSliderKey, kLatencySliderKey,
+                            kBandwidthSliderKey, kDropoutsSliderKey, kPcKindKey}) {
+        const Intervention change = *settingIntervention(after, key);
+        const bool isMissing =
+            change.kind == InterventionKind::probability &&
+            !(initialExchangeProbability(before.protocol) && initialExchangeProbability(after.protocol));
+        if (!isMissing && change != settingIntervention(before, key)) {
+            changes.push_back(change);
+        }
+    }
+    for (const auto& [site, workers] : allSites(after.workers)) {
+        if (const SiteSpec values = changedValuesOf(site, before, after); values != SiteSpec()) {
+            changes.push_back(conditionsIntervention(site, values));
+        }
+    }
+    return changes;
 }
 
 bool isAffected(const RunStatus& status, LabFault fault, int replica)
@@ -183,6 +260,9 @@ bool isOutOfContact(const Scenario& scenario, const RunStatus& status, int repli
 std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault)
 {
     const int workers = int(status.workers.size());
+    if (fault == LabFault::crash && status.server && !isAffected(status, fault, workers)) {
+        return {workers};  // The server comes first, because it is the one PC that all depend on.
+    }
     const int first = firstTarget(fault, workers);
     for (int i = 0; i < workers; ++i) {
         const int worker = (first + workers - i) % workers;  // The search goes downward, and wraps around.
@@ -236,15 +316,14 @@ void endFault(RunSession& run, LabFault fault, int replica)
 
 bool hasFaults(const RunStatus& status)
 {
-    const bool hasOnlySettings =
-        std::ranges::all_of(status.interventions->active(), isSetting, &InterventionInstance::intervention);
-    return !hasOnlySettings || !divergedWorkers(status).empty();
+    return std::ranges::any_of(status.interventions->active(), isRestorable, &InterventionInstance::intervention) ||
+           !divergedWorkers(status).empty();
 }
 
 void restoreAll(RunSession& run)
 {
     const RunStatus& status = run.mainRun().latest.status;
-    run.endInterventions(std::not_fn(isSetting));
+    run.endInterventions(isRestorable);
     if (const std::vector<int> diverged = divergedWorkers(status); !diverged.empty()) {
         run.post(faultFor(InterventionKind::rejoin, status, diverged));
     }

@@ -20,10 +20,17 @@ inline constexpr auto kPacketLossSliderKey = "network.packet_loss";
 inline constexpr auto kLossSliderKey = "network.loss";
 inline constexpr auto kLatencySliderKey = "network.latency_ms";
 inline constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
+inline constexpr auto kDropoutsSliderKey = "network.dropouts";
+inline constexpr auto kPcKindKey = "pc.kind";
 
 /// Returns the intervention that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
 /// cannot change during a run.
 std::optional<Intervention> settingIntervention(const Scenario& scenario, const std::string& path);
+/// Returns the intervention that gives \p site the values that are set in \p values. An empty name stands for all
+/// sites.
+Intervention conditionsIntervention(const std::string& site, const SiteSpec& values);
+/// Returns the interventions that take a run from the settings \p before to those \p after, as far as that is possible.
+std::vector<Intervention> settingInterventions(const Scenario& before, const Scenario& after);
 
 enum class LabFault { crash, slowDown, disconnect };
 
@@ -39,7 +46,8 @@ void endFault(RunSession& run, LabFault fault, int replica);
 
 /// Returns true if restoreAll() would change anything.
 [[nodiscard]] bool hasFaults(const RunStatus& status);
-/// Ends all faults and restarts the workers that are down. Settings stay as they are.
+/// Ends all faults and restarts the workers that are down. Settings stay as they are, and so do the random faults
+/// that follow from them.
 void restoreAll(RunSession& run);
 
 }  // namespace gossip::ui

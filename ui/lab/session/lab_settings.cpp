@@ -13,7 +13,6 @@
 #include "ui/lab/session/lab_data.h"
 #include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_pcs.h"
-#include "ui/lab/session/run_texts.h"
 
 #include <QSettings>
 #include <QThread>
@@ -44,6 +43,31 @@ std::string settingOf(const Scenario& scenario, const std::string& key)
     return key + "=" + fieldValue(scenario, key);
 }
 
+/// Returns the settings that give \p site the values that are set in \p values; see LabSettings::setConditions().
+Settings conditionSettings(Scenario scenario, const std::string& site, const SiteSpec& values, bool isDuringRun)
+{
+    Settings settings;
+    const auto take = [&](auto member, auto& ofAllSites, const char* key) {
+        const auto& value = values.*member;
+        if (value && site.empty()) {
+            ofAllSites = *value;
+            settings.push_back(settingOf(scenario, key));
+        } else if (value) {
+            scenario.sites[site].*member = value;
+            if (value == ofAllSites && !isDuringRun) {
+                (scenario.sites[site].*member).reset();
+            }
+            settings = {settingOf(scenario, "sites")};
+        }
+    };
+    take(&SiteSpec::latencyMs, scenario.network.latencyMs, kLatencySliderKey);
+    take(&SiteSpec::bandwidthMbps, scenario.network.bandwidthMbps, kBandwidthSliderKey);
+    take(&SiteSpec::packetLoss, scenario.network.packetLoss, kPacketLossSliderKey);
+    take(&SiteSpec::dropouts, scenario.network.dropouts, kDropoutsSliderKey);
+    take(&SiteSpec::pc, scenario.pc.kind, kPcKindKey);
+    return settings;
+}
+
 }  // namespace
 
 /// Returns the document to apply another number of workers to. Reducing the workers can drop a straggler or a fault,
@@ -57,7 +81,7 @@ ScenarioDocument LabSettings::unresized() const
         return document();
     }
     Settings originalValues;
-    for (const char* key : {kWorkerCountKey, "workers.names", "workers.groups", "workers.speed", "faults",
+    for (const char* key : {kWorkerCountKey, "workers.names", "workers.groups", "workers.speed", "faults", "sites",
                             "dataset.partition.classes", "dataset.label_noise", "workload_options.start"}) {
         const bool isEditedByUser = fieldValue(resized->scenario(), key) != fieldValue(scenario(), key);
         if (isEditedByUser) {
@@ -252,14 +276,39 @@ QString LabSettings::setNetwork(const MeasuredNetwork& network)
     if (!next) {
         return engineText(next.error());
     }
-    const State before = std::exchange(m_state, *next);
-    for (const std::string& key : differingKeys(scenario(), before.document.scenario())) {
-        if (const std::optional<Intervention> intervention = settingIntervention(scenario(), key)) {
-            Q_EMIT liveKeyChanged(*intervention);
-        }
+    replaceAlsoInRun(*next);
+    return {};
+}
+
+QString LabSettings::setConditions(const std::string& site, const SiteSpec& values, bool isDuringRun)
+{
+    const Result<ScenarioDocument> next = document().with(conditionSettings(scenario(), site, values, isDuringRun));
+    if (!next) {
+        return engineText(next.error());
+    }
+    m_state.document = *next;
+    if (isDuringRun) {
+        Q_EMIT liveKeyChanged(conditionsIntervention(site, values));
+    } else {
+        Q_EMIT replaced();
+    }
+    return {};
+}
+
+void LabSettings::reset()
+{
+    State next = m_state;
+    next.document = experiment();
+    replaceAlsoInRun(next);
+}
+
+void LabSettings::replaceAlsoInRun(const State& next)
+{
+    const State before = std::exchange(m_state, next);
+    for (const Intervention& change : settingInterventions(before.document.scenario(), scenario())) {
+        Q_EMIT liveKeyChanged(change);
     }
     Q_EMIT replaced();
-    return {};
 }
 
 Scenario LabSettings::withUsersNetwork(const Scenario& next) const

@@ -38,10 +38,14 @@ public:
     void setDocument(const ScenarioDocument& document);
     /// Like setDocument(), for a change that the map does not depend on. The selected run stays on it.
     void adjustDocument(const ScenarioDocument& document);
-    /// Changes one key; see withField(). The gossip probability and the network's losses, latency and bandwidth also
-    /// act on the run in progress.
+    /// Changes one key; see withField(). Those of settingIntervention() also act on the run in progress.
     /// \return A translated error, or an empty string on success.
     QString setField(const std::string& path, const std::string& json);
+    /// Like setField(), for the values that are set in \p values. An empty \p site stands for all sites.
+    /// \param isDuringRun  If false, a site that gets a value of all sites follows them again. A run cannot do that.
+    QString setConditions(const std::string& site, const SiteSpec& values, bool isDuringRun);
+    /// Returns to experiment(). The run in progress takes over what it can.
+    void reset();
     /// Like setField(), for all keys that describe \p network. On failure, none of them changes.
     QString setNetwork(const MeasuredNetwork& network);
     /// Returns \p next with the network that the user has given the Lab for the same data, unless it brings another one
@@ -96,6 +100,7 @@ Q_SIGNALS:
     void liveKeyChanged(const gossip::Intervention& command);
 
 private:
+    void replaceAlsoInRun(const State& next);
     [[nodiscard]] Result<State> withKey(const std::string& path, const std::string& json) const;
     [[nodiscard]] Result<State> withNetwork(const MeasuredNetwork& network) const;
     [[nodiscard]] bool canRivalUse(const std::string& path) const;

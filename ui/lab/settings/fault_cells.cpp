@@ -16,13 +16,14 @@ constexpr QLatin1String kFaultTimeKey("at_s");
 constexpr QLatin1String kFaultKindKey("kind");
 constexpr QLatin1String kFaultWorkersKey("workers");
 constexpr QLatin1String kFaultSidesKey("groups");
+constexpr QLatin1String kFaultSiteKey("site");
 constexpr QLatin1String kFaultDurationKey("for_s");
 
 /// Returns the keys of \p fault that are shown in the column `value`.
 QStringList faultValueKeys(QJsonObject fault)
 {
     for (const QLatin1String key :
-         {kFaultTimeKey, kFaultKindKey, kFaultWorkersKey, kFaultSidesKey, kFaultDurationKey}) {
+         {kFaultTimeKey, kFaultKindKey, kFaultWorkersKey, kFaultSidesKey, kFaultSiteKey, kFaultDurationKey}) {
         fault.remove(key);
     }
     return fault.keys();
@@ -32,9 +33,10 @@ QStringList faultValueKeys(QJsonObject fault)
 QMap<QString, QString> faultValueLabels()
 {
     QMap<QString, QString> labels;
-    for (const std::string key : {"latency_ms", "jitter_ms", "bandwidth_mbps", "packet_loss", "loss"}) {
+    for (const std::string key : {"latency_ms", "jitter_ms", "bandwidth_mbps", "packet_loss", "loss", "dropouts"}) {
         labels.insert(QString::fromStdString(key), engineText(keyLabel("network." + key)));
     }
+    labels.insert(QStringLiteral("pc"), engineText(keyLabel("pc.kind")));
     return labels;
 }
 
@@ -52,6 +54,9 @@ QString faultValueKeyOf(const QString& typed)
 
 QString faultWorkersText(const QJsonObject& fault)
 {
+    if (fault.contains(kFaultSiteKey)) {
+        return fault.value(kFaultSiteKey).toString();
+    }
     const QJsonArray groups = fault.value(kFaultSidesKey).toArray();
     if (groups.isEmpty()) {
         return indicesText(fault.value(kFaultWorkersKey).toArray());
@@ -86,6 +91,10 @@ QJsonValue unlessCellIsEmpty(const QString& text, const QJsonValue& value)
 
 void setFaultWorkers(QJsonObject& fault, const QString& text)
 {
+    if (kindOfFault(fault).takes(InterventionField::site)) {
+        fault.insert(kFaultSiteKey, unlessCellIsEmpty(text, text));
+        return;
+    }
     if (!kindOfFault(fault).takes(InterventionField::groups)) {
         fault.insert(kFaultWorkersKey, unlessCellIsEmpty(text, indicesFromText(text)));
         return;
@@ -136,7 +145,8 @@ bool hasFaultCell(const InterventionKindInfo& kind, FaultColumn column)
 {
     switch (column) {
     case FaultColumn::workers:
-        return kind.takes(InterventionField::workers) || kind.takes(InterventionField::groups);
+        return kind.takes(InterventionField::workers) || kind.takes(InterventionField::groups) ||
+               kind.takes(InterventionField::site);
     case FaultColumn::duration:
         return kind.takes(InterventionField::duration);
     case FaultColumn::value:
@@ -169,14 +179,20 @@ QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& 
     return fault;
 }
 
-QJsonObject withFaultKind(const QJsonObject& fault, const InterventionKindInfo& kind)
+QJsonObject withFaultKind(const QJsonObject& fault, const InterventionKindInfo& kind, const QString& site)
 {
     // The cell reads like "0-3, server" or, with sides, "0-3; 4-7". Only some kinds accept the server or several sides,
     // so only the workers of the first side carry over.
     QString workers = faultWorkersText(fault).section(u';', 0, 0);
     workers.remove(QStringLiteral("server"));
-    if (workers.isEmpty()) {
+    if (kind.takes(InterventionField::site)) {
+        workers = site;
+    } else if (workers.isEmpty() || fault.contains(kFaultSiteKey)) {
         workers = QStringLiteral("0");
+    }
+    QString duration = faultCellText(fault, FaultColumn::duration);
+    if (duration.isEmpty() && kind.needs(InterventionField::duration)) {
+        duration = QStringLiteral("2");
     }
     QJsonObject changed;
     changed.insert(kFaultKindKey, QLatin1String(kind.name));
@@ -187,7 +203,7 @@ QJsonObject withFaultKind(const QJsonObject& fault, const InterventionKindInfo& 
     };
     setCell(FaultColumn::time, faultCellText(fault, FaultColumn::time));
     setCell(FaultColumn::workers, workers);
-    setCell(FaultColumn::duration, faultCellText(fault, FaultColumn::duration));
+    setCell(FaultColumn::duration, duration);
     setCell(FaultColumn::value, initialFaultValues(kind));
     return changed;
 }

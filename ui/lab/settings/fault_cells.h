@@ -20,6 +20,8 @@ enum class FaultColumn { time, kind, workers, duration, value };
 /// Returns \p fault with the text of one cell replaced. The result may be invalid.
 [[nodiscard]] QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& text);
 /// Returns a valid fault of another kind, which keeps the time, workers and duration of \p fault where it can.
-[[nodiscard]] QJsonObject withFaultKind(const QJsonObject& fault, const InterventionKindInfo& kind);
+[[nodiscard]]  /// \param site  The site that the fault names, if \p kind takes one.
+QJsonObject
+withFaultKind(const QJsonObject& fault, const InterventionKindInfo& kind, const QString& site);
 
 }  // namespace gossip::ui

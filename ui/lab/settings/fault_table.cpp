@@ -80,7 +80,11 @@ QString FaultTable::helpText()
 {
     return tr("Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault "
               "without a duration does not end. The network values are Latency and Jitter (ms), Bandwidth (Mbit/s), "
-              "and Packet loss and Dropped messages (0 to 1), as in “Latency: 50, Packet loss: 0.03”.");
+              "and Packet loss and Dropped messages (0 to 1), as in “Latency: 50, Packet loss: 0.03”.") +
+           u' ' +
+           tr("A change of a site has its name under Workers. That and a change of the network also take Dropouts (0 "
+              "to "
+              "0.9) and PC (always-on, slow, busy or switched-off).");
 }
 
 void FaultTable::setValue(const std::string& json)
@@ -144,7 +148,7 @@ QComboBox* FaultTable::makeKindBox(int row)
         QJsonObject fault = m_faults.at(row).toObject();
         const InterventionKindInfo& chosen = interventionKindInfo(InterventionKind(box->currentData().toInt()));
         if (chosen.kind != kindOfFault(fault).kind) {
-            fault = withFaultKind(fault, chosen);
+            fault = withFaultKind(fault, chosen, m_firstSite);
         }
         replaceFault(row, fault);
     });

@@ -25,6 +25,8 @@ public:
     void setValue(const std::string& json);  ///< Displays the faults and clears any error.
     void showError(const QString& message);
     [[nodiscard]] bool hasError() const;
+    /// Sets the site that a fault names when it becomes the change of a site.
+    void setFirstSite(const QString& site) { m_firstSite = site; }
 
 Q_SIGNALS:
     void edited(const std::string& json);
@@ -38,6 +40,7 @@ private:
 
     std::string m_value;
     QJsonArray m_faults;
+    QString m_firstSite;
     QTableWidget* m_table;
     QLabel* m_error;
     QPushButton* m_remove;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/settings/settings_sheet.h"
 
+#include "engine/core/spec/worker_sites.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/forms/value_text.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/session/lab_interventions.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/settings/fault_table.h"
 
@@ -157,6 +157,7 @@ QWidget* SettingsSheet::makeSections()
     add(tr("Protocol"), {"protocol."});
     add(tr("Topology"), {"topology."});
     add(tr("Network"), {"network."});
+    add(tr("PCs"), {"pc."});
     add(tr("Scheduled faults"), {kScheduledFaultsPath});
     m_sections.back().rows->addWidget(m_faults);
     add(tr("Data distribution"), {"dataset.partition.", "workers.groups"});
@@ -212,6 +213,7 @@ void SettingsSheet::showSettings()
             }
         }
     }
+    m_faults->setFirstSite(QString::fromStdString(allSites(scenario.workers).front().first));
     const std::string faultsJson = fieldValue(scenario, kScheduledFaultsPath);
     if (faultsJson != m_faults->value()) {
         m_faults->setValue(faultsJson);
@@ -297,17 +299,7 @@ void SettingsSheet::filter()
 
 void SettingsSheet::reset()
 {
-    const Scenario before = m_lab.settings().scenario();
-    const Scenario& opened = m_lab.settings().experiment().scenario();
-    m_lab.settings().setDocument(m_lab.settings().experiment());
-    for (const FieldInfo& field : editableFields(opened)) {
-        // The sliders must keep showing the values of the run in progress. setDocument() does not reach that run, so
-        // each slider's key that has changed is set once more, which sends it the command.
-        const std::string json = fieldValue(opened, field.path);
-        if (settingIntervention(before, field.path) && json != fieldValue(before, field.path)) {
-            m_lab.settings().setField(field.path, json);
-        }
-    }
+    m_lab.settings().reset();
     // Setting each value again discards any text that was rejected.
     for (const Section& section : m_sections) {
         for (FieldEditor* editor : section.editors) {
