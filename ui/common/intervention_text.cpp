@@ -2,6 +2,7 @@
 #include "ui/common/intervention_text.h"
 
 #include "engine/core/spec/intervention_kinds.h"
+#include "engine/core/spec/worker_sites.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 
@@ -23,12 +24,22 @@ QString filledInterventionText(const char* text, const QStringList& arguments)
 
 }  // namespace
 
+QString titleOfSite(const gossip::Scenario& scenario, const std::string& site)
+{
+    const std::vector<int> workers = workersOfSite(scenario.workers, site);
+    const bool isWorker = workers.size() == 1 && workerText(scenario, workers.front()).toStdString() == site;
+    return isWorker ? workerTitle(scenario, workers.front()) : siteText(site);
+}
+
 QString interventionText(const gossip::Intervention& intervention, const gossip::Scenario& scenario)
 {
     const gossip::InterventionKindInfo& info = gossip::interventionKindInfo(intervention.kind);
     const char* text = gossip::interventionTextsOf(intervention).mark;
     if (info.takes(gossip::InterventionField::probability)) {
         return filledInterventionText(text, {percentText(intervention.probability, 0)});
+    }
+    if (info.takes(gossip::InterventionField::site)) {
+        return filledInterventionText(text, {titleOfSite(scenario, intervention.site)});
     }
     if (info.takes(gossip::InterventionField::direction) && intervention.workers.empty()) {
         return filledInterventionText(text,

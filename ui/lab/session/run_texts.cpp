@@ -2,7 +2,6 @@
 #include "ui/lab/session/run_texts.h"
 
 #include "engine/core/spec/site_conditions.h"
-#include "engine/core/spec/worker_sites.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/run_result.h"
 #include "engine/run/evaluation_interval.h"
@@ -209,9 +208,7 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
 
 QString RunTexts::atSite(const Scenario& scenario, const std::string& site, const QString& text)
 {
-    const std::vector<int> workers = workersOfSite(scenario.workers, site);
-    const bool isOneWorker = workers.size() == 1 && sitesOfWorker(scenario.workers, workers.front()).size() <= 1;
-    return tr("%1: %2").arg(isOneWorker ? workerTitle(scenario, workers.front()) : siteText(site), text);
+    return tr("%1: %2").arg(titleOfSite(scenario, site), text);
 }
 
 /// Names the kind of link that \p change sets, or else its single values.
@@ -508,10 +505,8 @@ QStringList RunTexts::notes(const LabRun& run)
     for (const LocalizedText& note : run.notes()) {
         sentences << engineText(note);
     }
-    if (hasPlainResult(run) && run.longestStandstillS() > kNotableStandstillS) {
-        // Workers that are down do not count as waiting.
-        const double totalS = std::max(run.longestStandstillS(), run.shareWaited.value_or(0.0) * run.totals().timeS);
-        sentences << tr("Training stood still for %1 in all.").arg(secondsText(totalS, 1.0));
+    if (hasPlainResult(run) && run.totalStandstillS() > kNotableStandstillS) {
+        sentences << tr("Training stood still for %1 in all.").arg(secondsText(run.totalStandstillS(), 1.0));
     }
     return sentences;
 }
@@ -596,7 +591,8 @@ QString RunTexts::state(const LabRun& run)
         return tr("This PC’s processor is the limit. Use fewer workers, or set Pace to Simulated.");
     }
     const auto hasJustEnded = [&status](const InterventionInstance& each) {
-        return !isSetting(each.intervention) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
+        return !isSetting(each.intervention) && !each.intervention.isRandom && !each.isActive() &&
+               status.timeS - each.endedS < kRecentFaultS;
     };
     if (!hasFaults(status) && std::ranges::any_of(run.interventions(), hasJustEnded)) {
         return tr("All workers are running and connected again.");
