@@ -613,7 +613,8 @@ private Q_SLOTS:
                                   {"at_s": 1.5, "kind": "crash", "workers": [2]}])"}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
-        QVERIFY(shows("10 % dropped messages and 2 more"));
+        const QString name = runs().cell(0, "Run");
+        QVERIFY2(name.contains(" · 10 % dropped messages from 1 s, B down and 1 more"), qPrintable(name));
         QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().cell(0, "Time to")).hasMatch());
     }
 

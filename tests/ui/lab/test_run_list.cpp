@@ -165,6 +165,17 @@ private Q_SLOTS:
             QStringList({"#1: GoSGD", "#2: Local only", "#3: GoSGD · 3 ms · Worker 1: dropouts 10 % · p = 100 %"}));
     }
 
+    void curvesLeaveOutWhatTheirNamesBeginWith()
+    {
+        for (const std::string share : {"0.1", "0.3"}) {
+            m_rig->load({R"(sites={"1": {"latency_ms": 9, "dropouts": )" + share + "}}"});
+            m_rig->runToTheEnd();
+        }
+        QCOMPARE(rows().names().front(), "GoSGD · Worker 1: 9 ms, dropouts 30 %");
+        QCOMPARE(m_rig->curveNames("Accuracy"),
+                 QStringList({"#1: GoSGD · …dropouts 10 %", "#2: GoSGD · …dropouts 30 %"}));
+    }
+
     void aStartDrawsItselfItsRivalTheRunBeforeAndWhatTheUserHasChecked()
     {
         m_rig->choose("Race against", "Local only");
@@ -187,7 +198,7 @@ private Q_SLOTS:
         m_rig->runToTheEnd();
         const double lossTop = m_rig->chart("Training loss").axes().y.high;
         const double divergenceTop = m_rig->chart("Parameter divergence").axes().y.high;
-        m_rig->load({"model.id=mlp", "training.learning_rate=100"});
+        m_rig->load({"model.id=mlp", "training.learning_rate=100", "training.weight_decay=0.1"});
         QVERIFY(m_rig->runToTheEnd()->hasDiverged());
         QCOMPARE(m_rig->chart("Training loss").axes().y.high, lossTop);
         QCOMPARE(m_rig->chart("Parameter divergence").axes().y.high, divergenceTop);

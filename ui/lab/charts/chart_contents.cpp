@@ -116,6 +116,9 @@ ChartContents::ChartContents(const LabSession& lab, const ChartView& view)
       m_drawn(lab.drawnRuns()),
       m_comparison(lab.history().runs())
 {
+    for (const LabRunPtr& run : m_drawn) {
+        m_labels << m_comparison.label(*run);
+    }
     m_view.showsEachWorker = view.showsEachWorker && m_selected;
     if (m_view.showsEachWorker) {
         m_drawn = {m_selected};
@@ -247,7 +250,8 @@ void ChartContents::add(report::LineFigure& figure, const LabRun& run, const Ser
 
 QString ChartContents::nameOf(const LabRun& run) const
 {
-    return RunTexts::numbered(run, RunTexts::withVersion(m_comparison.label(run), run.totals().version));
+    const QString label = RunComparison::withoutSharedBeginning(m_comparison.label(run), m_labels);
+    return RunTexts::numbered(run, RunTexts::withVersion(label, run.totals().version));
 }
 
 /// The selected run and its rival are drawn bolder than the others. In a lesson, those have the dashes of their steps.

@@ -74,6 +74,7 @@ private:
     LabRunPtr m_selected;
     std::vector<LabRunPtr> m_drawn;  ///< The selected run, if it is among them, is last.
     RunComparison m_comparison;      ///< Of all runs, so that the curves have the names of the list.
+    QStringList m_labels;            ///< Of the checked runs that are drawn.
     report::LineFigure m_common;     ///< The horizontal axis and the faults.
 };
 

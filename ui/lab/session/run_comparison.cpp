@@ -25,6 +25,7 @@ namespace gossip::ui {
 
 namespace {
 
+const QString kPartSeparator = QStringLiteral(" · ");
 constexpr auto kSplitSetting = "dataset.partition.kind";
 
 QString joinedDifferences(const QStringList& parts)
@@ -85,7 +86,24 @@ QString RunComparison::label(const LabRun& run) const
     } else if (run.stepName.empty()) {
         parts << changes(run);
     }
-    return parts.join(QStringLiteral(" · "));
+    return parts.join(kPartSeparator);
+}
+
+QString RunComparison::withoutSharedBeginning(const QString& label, const QStringList& labels)
+{
+    static const QRegularExpression separator(QStringLiteral(R"( \x{B7} |[,:] |[\x{3001}\x{FF1A}])"));
+    const QString protocol = label.section(kPartSeparator, 0, 0);
+    qsizetype shared = label.size();
+    bool isAlone = true;
+    for (const QString& other : labels) {
+        if (other != label && other.section(kPartSeparator, 0, 0) == protocol) {
+            shared = std::min(shared, qsizetype(std::ranges::mismatch(label, other).in1 - label.begin()));
+            isAlone = false;
+        }
+    }
+    QRegularExpressionMatch last;
+    const bool sharesChanges = label.left(shared).lastIndexOf(separator, &last) > protocol.size();
+    return sharesChanges && !isAlone ? protocol + kPartSeparator + u'…' + label.mid(last.capturedEnd()) : label;
 }
 
 QStringList RunComparison::changes(const LabRun& run) const

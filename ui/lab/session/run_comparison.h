@@ -4,7 +4,7 @@
 #include "ui/lab/session/lab_run.h"
 
 #include <QCoreApplication>
-#include <QString>
+#include <QStringList>
 
 #include <array>
 #include <map>
@@ -27,6 +27,10 @@ public:
     /// Returns a text such as "GoSGD · Factory C: Mobile, dropouts 10 %" for one of the runs. A name that the user has
     /// given it takes the place of the changes.
     [[nodiscard]] QString label(const LabRun& run) const;
+
+    /// Returns \p label without the changes with which all \p labels of its protocol begin, because a chart has room
+    /// for only a few words: "GoSGD · …dropouts 10 %".
+    static QString withoutSharedBeginning(const QString& label, const QStringList& labels);
 
     static QString paceName(RunPace pace);
     static QString splitName(PartitionKind kind);
