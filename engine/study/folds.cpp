@@ -6,6 +6,7 @@
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/nn/table_data.h"
+#include "engine/scenario/migrations.h"
 #include "engine/study/study_training.h"
 
 #include <algorithm>
@@ -139,6 +140,44 @@ private:
     std::array<int, kStudyFolds> m_partCounts{};
 };
 
+/// Remembers the fold of each part, so that its samples at the next sites join it. A model that the sites train
+/// together would otherwise be tested on a part that it has seen at another site.
+class SharedFolds {
+public:
+    explicit SharedFolds(const Dataset& data) : m_data(data) {}
+
+    void remember(const Folds::Site& site)
+    {
+        for (const Folds::Member& each : site.members) {
+            if (const SampleOrigin* origin = originOf(each)) {
+                m_foldOfPart.try_emplace(origin->part, each.fold);
+            }
+        }
+    }
+
+    /// Returns \p kept with the folds of those samples of \p site whose parts an earlier site has.
+    [[nodiscard]] Folds::KeptFolds keptAt(const Folds::Site& site, Folds::KeptFolds kept = {}) const
+    {
+        for (const Folds::Member& each : site.members) {
+            const SampleOrigin* origin = originOf(each);
+            if (origin != nullptr && m_foldOfPart.contains(origin->part)) {
+                kept[origin->content] = m_foldOfPart.at(origin->part);
+            }
+        }
+        return kept;
+    }
+
+private:
+    [[nodiscard]] const SampleOrigin* originOf(const Folds::Member& member) const
+    {
+        const std::vector<SampleOrigin>& origins = (m_data.*member.split).origins;
+        return origins.empty() ? nullptr : &origins[member.index];
+    }
+
+    const Dataset& m_data;
+    std::map<std::uint32_t, int> m_foldOfPart;
+};
+
 /// Replaces the imputed cells in one \p column of \p rows by the median of the others, if there are any.
 void imputeMedianOfRows(Dataset& table, const std::vector<Folds::Member>& rows, std::size_t column)
 {
@@ -213,20 +252,24 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
                            .sourceBytes = double(data->sourceBytes) * (1.0 + double(data->test.count()) / trained),
                            .warnings = data->warnings};
     GOSSIP_TRY(folds.collectSites(scenario));
+    folds.m_sharesFolds = !isTable(*data) && !hasEarlierPartRule(scenario.dataset);
+    SharedFolds shared(*data);
     for (std::size_t i = 0; i < folds.m_sites.size(); ++i) {
         Site& site = folds.m_sites[i];
         SiteCounts& counts = folds.m_description.sites[i];
         sortByContent(site.members, data->classNames);
         if (!data->hasGivenTest) {
-            folds.assignFolds(site, scenario.dataset.split.seed, kept);
+            folds.assignFolds(site, scenario.dataset.split.seed, shared.keptAt(site, kept));
+        }
+        if (folds.m_sharesFolds) {
+            shared.remember(site);
         }
         folds.labelParts(site);
         folds.describe(site, counts);
-        // The first part is dealt to fold 0, where a given test set lies too. If no sample is anywhere else, the model
-        // of that fold has nothing to train on.
-        const bool isAllInFirstFold =
-            std::ranges::all_of(site.members, [](const Member& each) { return each.fold == 0; });
-        if (isAllInFirstFold) {
+        // If one fold tests all samples, its model has nothing to train on.
+        const bool isAllInOneFold = std::ranges::all_of(
+            site.members, [&site](const Member& each) { return each.fold >= 0 && each.fold == site.members[0].fold; });
+        if (isAllInOneFold) {
             return error(GOSSIP_TEXT("All samples of %1 count as one part, so none can be tested. Add other parts, or "
                                      "check what names the part."),
                          {counts.name.empty() ? data->id : counts.name});
@@ -325,10 +368,14 @@ void Folds::assignFolds(Site& site, std::uint64_t seed, const KeptFolds& kept) c
 void Folds::holdOutValidation(int fold, double share, std::uint64_t seed)
 {
     const auto heldOutFifths = std::max(1L, std::lround(share * kStudyFolds));
+    SharedFolds shared(*m_data);
     for (Site& site : m_sites) {
         Site training = site;
         std::erase_if(training.members, [fold](const Member& each) { return each.fold == fold; });
-        assignFolds(training, seed, {});
+        assignFolds(training, seed, shared.keptAt(training));
+        if (m_sharesFolds) {
+            shared.remember(training);
+        }
         auto dealt = training.members.begin();
         for (Member& each : site.members) {
             if (each.fold != fold && (dealt++)->fold < heldOutFifths) {

@@ -16,7 +16,7 @@ std::array<double, 2> exactStatistics(std::vector<double> numbers);
 
 /// A dataset, divided into sites and folds. A site's folds and the order of its samples follow from their contents
 /// and the split's seed: not from names, from the order of rows or files, or from other sites. The exceptions are a
-/// given test set and KeptFolds.
+/// given test set, KeptFolds, and a part that several sites have images of, which is in the same fold at all of them.
 /// Threading: any thread may call the const members.
 class Folds {
 public:
@@ -84,6 +84,8 @@ private:
 
     DatasetPtr m_data;
     ColumnStatistics m_statistics = exactStatistics;
+    /// False for tables, in which each site numbers its own lots, and for the stored work of earlier versions.
+    bool m_sharesFolds = true;
     StudyData m_description;
     std::vector<Site> m_sites;
     std::shared_ptr<Gaussians> m_gaussians;
