@@ -55,6 +55,8 @@ struct FolderLevel {
     FolderRole role = FolderRole::ignore;
     std::size_t distinct = 0;           ///< Number of distinct folder names.
     std::vector<std::string> examples;  ///< The first few names.
+    /// True if it has its role only as long as the settings leave the part open, so that it must be stored with that.
+    bool dependsOnOpenPart = false;
 };
 
 /// One column of a table or list, and its role.
@@ -80,6 +82,7 @@ struct NameFields {
     std::vector<std::vector<std::string>> examples = {};
     FieldNumbers part = {};      ///< Empty if the names give no part, or if a regular expression finds it.
     LocalizedText meaning = {};  ///< A sentence on the parts that the names give; empty if they give none.
+    std::string pattern = {};    ///< The value of `dataset.import.part_pattern` for them, unless it is an expression.
 };
 
 /// How a source is read. It is known even if no dataset can be made with these roles, so that they can be changed.

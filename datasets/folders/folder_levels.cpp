@@ -2,6 +2,7 @@
 #include "datasets/folders/folder_levels.h"
 
 #include "datasets/common/label_names.h"
+#include "datasets/folders/name_digits.h"
 #include "datasets/folders/name_fields.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/list_search.h"
@@ -62,18 +63,6 @@ bool isUnlikeSite(const std::string& name)
     return hasOtherWord || containsDigit(folded) || splitOfFolder(name).has_value();
 }
 
-std::string levelsSetting(std::span<const FolderRole> roles)
-{
-    std::string list;
-    for (const FolderRole role : roles) {
-        if (!list.empty()) {
-            list += ",";
-        }
-        list += nameOf(role);
-    }
-    return "dataset.import.levels=[" + list + "]";
-}
-
 void applyClassFolder(Sample& sample, std::string_view folder)
 {
     sample.foundClass = cleanName(folder);
@@ -105,9 +94,27 @@ void applySplitFolder(Sample& sample, std::string_view folder)
 
 }  // namespace
 
+std::string levelsSetting(std::span<const FolderRole> roles)
+{
+    std::string list;
+    for (const FolderRole role : roles) {
+        if (!list.empty()) {
+            list += ",";
+        }
+        list += nameOf(role);
+    }
+    return "dataset.import.levels=[" + list + "]";
+}
+
+std::string folderNamesOf(const FolderLevel& level)
+{
+    return formatNameList(level.examples) + (level.distinct > level.examples.size() ? ", …" : "");
+}
+
 FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<FolderRole>& given, ClassPattern inNames,
                            bool isPartOpen)
-    : m_inNames(std::move(inNames))
+    : m_inNames(std::move(inNames)),
+      m_isPartOpen(isPartOpen)
 {
     collectLevels(samples);
     proposePartLevels(samples);
@@ -129,6 +136,9 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
         }
         if (isPartOpen && level.holdsParts()) {
             level.role = FolderRole::part;
+            level.dependsOnOpenPart = true;
+        } else if (isPartOpen && level.holdsDates()) {
+            level.dependsOnOpenPart = true;
         } else {
             proposeSiteOrPart(level);
         }
@@ -194,9 +204,17 @@ void FolderLevels::proposePartLevels(std::span<const Sample> samples)
 bool FolderLevels::Level::holdsParts() const
 {
     constexpr std::size_t kMinNames = 10;
-    const auto isNumbered = [](const std::string& name) { return containsDigit(name) && !hasSiteWord(name); };
-    return names.size() >= kMinNames && images <= kUsualMaxPhotos * folders.size() &&
-           std::ranges::all_of(names, isNumbered);
+    // A few serial numbers of letters and digits have no digit by chance.
+    const bool areNumbered = 4 * std::ranges::count_if(names, containsDigit) >= 3 * std::ssize(names);
+    return names.size() >= kMinNames && images <= kUsualMaxPhotos * folders.size() && areNumbered &&
+           std::ranges::none_of(names, hasSiteWord);
+}
+
+bool FolderLevels::Level::holdsDates() const
+{
+    return std::ranges::all_of(folders, [](const std::string& folder) {
+        return dateInFolders(folder) != dateInFolders(folderPartOf(folder));
+    });
 }
 
 void FolderLevels::proposeSplit(Level& level)
@@ -218,7 +236,7 @@ void FolderLevels::proposeSplit(Level& level)
 std::optional<std::size_t> FolderLevels::proposeClassLevel() const
 {
     std::optional<std::size_t> best;
-    std::tuple<bool, bool, bool> bestRank;
+    std::tuple<bool, bool, bool, bool> bestRank;
     for (std::size_t i = 0; i < m_levels.size(); ++i) {
         const Level& level = m_levels[i];
         // A level with a single name can be the class only if that name means good parts.
@@ -226,8 +244,11 @@ std::optional<std::size_t> FolderLevels::proposeClassLevel() const
         if (level.isSettled || level.repeatsLabels || (level.names.size() < 2 && !isGoodOnly)) {
             continue;
         }
-        // Tuples compare from the left, so a name such as OK or NG outweighs the other two criteria.
-        const std::tuple rank(hasVerdictName(level.names), level.isComplete, !areUnlikeClasses(level.names));
+        // A class recurs in each folder above it, whereas a part does not. Its serial number may contain "NG" by
+        // chance.
+        const bool areParts = m_isPartOpen && level.holdsParts() && 2 * level.folders.size() < 3 * level.names.size();
+        // Tuples compare from the left, so a name such as OK or NG outweighs the two criteria after it.
+        const std::tuple rank(!areParts, hasVerdictName(level.names), level.isComplete, !areUnlikeClasses(level.names));
         if (rank >= bestRank) {
             best = i;
             bestRank = rank;
@@ -292,7 +313,7 @@ std::vector<FolderLevel> FolderLevels::describe() const
     for (const Level& level : m_levels) {
         std::vector<std::string> examples(level.names.begin(), level.names.end());
         examples.resize(std::min(examples.size(), kExamplesPerLevel));
-        described.push_back({level.role, level.names.size(), std::move(examples)});
+        described.push_back({level.role, level.names.size(), std::move(examples), level.dependsOnOpenPart});
     }
     return described;
 }
@@ -323,15 +344,9 @@ void FolderLevels::applyTo(Sample& sample) const
     }
 }
 
-/// Returns the first few folder names of a level, for a message.
 std::string FolderLevels::namesAt(std::size_t level) const
 {
-    const FolderLevel described = describe()[level];
-    std::string names = formatNameList(described.examples);
-    if (described.distinct > described.examples.size()) {
-        names += ", …";
-    }
-    return names;
+    return folderNamesOf(describe()[level]);
 }
 
 /// Returns the setting that gives \p level a role. It ends before the next level in doubt, so that one stays open. If

@@ -14,13 +14,20 @@
 
 namespace gossip::datasets {
 
+/// Returns the setting (KEY=VALUE) that gives the outermost levels these \p roles.
+std::string levelsSetting(std::span<const FolderRole> roles);
+
+/// Returns the first few folder names of a level, for a message.
+std::string folderNamesOf(const FolderLevel& level);
+
 /// Gives each level of folders a role. The settings give the roles of the outermost levels, and the rest is proposed:
 /// 1. A level with one name, or with names that repeat the classes, sites or views of a list or pattern, is ignored.
 ///    A single name such as OK is the class, and folders that each hold the views of one part are parts.
 /// 2. A level with a training folder beside a test or validation folder is the split.
 /// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
 ///    have and that is not named like sites or lots.
-/// 4. Many numbered folders with a few images each are parts.
+/// 4. Many numbered folders with a few images each are parts, and not the classes if another level can be those. Other
+///    folders that are named after dates are ignored.
 /// 5. Any further level is asked about, as is a class level that is named like something else. There is no question
 ///    if all folders of the level are named as sites, such as site_A and site_B. The question is safe for a
 ///    few plain names above the classes, as in Osaka/OK and Nagoya/OK.
@@ -56,8 +63,10 @@ private:
         FolderRole role = FolderRole::ignore;
         bool isSettled = false;  ///< True once the role is given or proposed.
         bool isInDoubt = false;  ///< True if the user should confirm the proposed role.
+        bool dependsOnOpenPart = false;
 
         [[nodiscard]] bool holdsParts() const;
+        [[nodiscard]] bool holdsDates() const;
     };
 
     void collectLevels(std::span<const Sample> samples);
@@ -74,6 +83,7 @@ private:
 
     std::vector<Level> m_levels;
     ClassPattern m_inNames;
+    bool m_isPartOpen = false;
     bool m_hasClasses = false;  ///< True if a list or pattern gives the classes.
     bool m_hasSites = false;    ///< True if a list gives the sites.
 };

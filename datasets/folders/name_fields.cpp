@@ -27,6 +27,9 @@ std::string wordForField(std::size_t field)
     if (field == kBaseField) {
         return "base";
     }
+    if (field == kDayField) {
+        return "day";
+    }
     if (field > kLastNumberField) {
         return "digits" + std::to_string(field - kLastNumberField);
     }
@@ -38,7 +41,7 @@ std::string wordForField(std::size_t field)
 
 std::optional<std::size_t> fieldOfWord(std::string_view word)
 {
-    for (std::size_t field = 0; field <= kLastNumberField + kMaxNameFields; ++field) {
+    for (std::size_t field = 0; field <= kDayField; ++field) {
         if (word == wordForField(field)) {
             return field;
         }
@@ -51,6 +54,9 @@ std::optional<std::string> valueOfField(const Sample& sample, std::size_t field)
     const auto valueAt = [](const auto& values, std::size_t place) {
         return place < values.size() ? std::optional(std::string(values[place])) : std::nullopt;
     };
+    if (field == kDayField) {
+        return dateInFolders(folderPartOf(sample.name));
+    }
     if (field > kLastNumberField) {
         return valueAt(numbersIn(stemOf(sample.name)), field - kLastNumberField - 1);
     }
@@ -181,7 +187,7 @@ bool hasNamedParts(std::span<const Sample> samples)
     return std::ranges::any_of(samples, [](const Sample& each) { return !each.part.empty(); });
 }
 
-LocalizedText describeNamedParts(std::span<const Sample> samples)
+LocalizedText describeNamedParts(std::span<const Sample> samples, bool areBursts)
 {
     std::set<std::string_view> parts;
     for (const Sample& sample : samples) {
@@ -193,6 +199,10 @@ LocalizedText describeNamedParts(std::span<const Sample> samples)
         return {};
     }
     const char* text = GOSSIP_TEXT("Images that share a name such as \"%1\" count as one part (parts: %2).");
+    if (areBursts) {
+        text = GOSSIP_TEXT("Images whose times or numbers follow each other closely, as from \"%1\" on, count as one "
+                           "part (parts: %2).");
+    }
     return {text, {std::string(*parts.begin()), formatCount(parts.size())}};
 }
 

@@ -54,6 +54,6 @@ void assignPartsByFields(std::span<Sample> samples, const FieldNumbers& fields);
 bool hasNamedParts(std::span<const Sample> samples);
 
 /// Returns the value of NameFields::meaning for samples whose names have given them their parts.
-LocalizedText describeNamedParts(std::span<const Sample> samples);
+LocalizedText describeNamedParts(std::span<const Sample> samples, bool areBursts = false);
 
 }  // namespace gossip::datasets

@@ -30,17 +30,28 @@ std::string patternOfRule(const PartRule& rule)
     for (const auto& [scheme, fields] : rule.exceptions) {
         pattern.append(kComma).append(scheme).append("/").append(partPatternOf(fields));
     }
-    return pattern;
+    if (!rule.bursts) {
+        return pattern;
+    }
+    return (pattern == kNone ? "" : pattern.append(kComma)) + patternOfBursts(*rule.bursts);
 }
 
 std::optional<PartRule> ruleOfPattern(std::string_view pattern)
 {
+    if (const std::optional<BurstRule> bursts = burstsOfPattern(pattern)) {
+        return PartRule{.bursts = bursts};
+    }
+    std::optional<BurstRule> bursts;
+    if (const std::size_t comma = pattern.rfind(kComma); comma != std::string_view::npos) {
+        bursts = burstsOfPattern(pattern.substr(comma + kComma.size()));
+        pattern = bursts ? pattern.substr(0, comma) : pattern;
+    }
     std::size_t end = std::min(pattern.find(kComma), pattern.size());
     const std::optional<FieldNumbers> usual = fieldsOfPartPattern(pattern.substr(0, end));
     if (!usual && (pattern.substr(0, end) != kNone || end == pattern.size())) {
         return std::nullopt;
     }
-    PartRule rule{.usual = usual.value_or(FieldNumbers())};
+    PartRule rule{.usual = usual.value_or(FieldNumbers()), .bursts = bursts};
     // The name of a site may have commas too, so an exception ends only after its fields.
     std::size_t begin = end + kComma.size();
     while (end < pattern.size()) {
@@ -70,7 +81,12 @@ void applyPartRule(const PartRule& rule, std::span<Sample> samples, NameFields& 
     for (Sample& sample : samples) {
         assignPartsByFields({&sample, 1}, fieldsFor(sample, rule));
     }
+    if (rule.bursts) {
+        joinBursts(*rule.bursts, samples);
+    }
     names.part = rule.exceptions.empty() ? rule.usual : FieldNumbers();
+    names.pattern = patternOfRule(rule);
+    names.meaning = describeNamedParts(samples, burstsOfPattern(names.pattern).has_value());
 }
 
 }  // namespace gossip::datasets

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/manifest.h"
+#include "datasets/folders/bursts.h"
 
 #include <map>
 #include <optional>
@@ -15,14 +16,15 @@ namespace gossip::datasets {
 struct PartRule {
     FieldNumbers usual = {};
     std::map<std::string, FieldNumbers> exceptions = {};  ///< By schemeOf().
+    std::optional<BurstRule> bursts = {};                 ///< For the images that the fields leave alone.
 };
 
 /// Returns what the images that are named in one way have in common. That is their site or, without sites, the length
 /// of their names, such as "3 fields".
 std::string schemeOf(const Sample& sample);
 
-/// Returns the value of `dataset.import.part_pattern` for \p rule, such as "field1" or "field1, Nagoya/field2". No
-/// file name has a slash, so that this is not mistaken for a regular expression.
+/// Returns the value of `dataset.import.part_pattern` for \p rule, such as "field1", "field1, Nagoya/field2",
+/// "gap9" or "field1, gap9". No file name has a slash, so that this is not mistaken for a regular expression.
 std::string patternOfRule(const PartRule& rule);
 
 /// Reverses patternOfRule(). Returns nullopt for any other text, and for kNone alone.
@@ -30,7 +32,7 @@ std::optional<PartRule> ruleOfPattern(std::string_view pattern);
 
 const FieldNumbers& fieldsFor(const Sample& sample, const PartRule& rule);
 
-/// Sets each Sample::part, and NameFields::part if the rule has no exceptions.
+/// Sets each Sample::part, and says so in \p names. NameFields::part is set only if the rule has no exceptions.
 void applyPartRule(const PartRule& rule, std::span<Sample> samples, NameFields& names);
 
 }  // namespace gossip::datasets

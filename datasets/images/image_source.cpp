@@ -567,11 +567,11 @@ Result<void> ImageReading::readParts()
         applyPartRule(*rule, manifest.samples, layout.names);
     } else if (pattern.find('(') != std::string::npos) {
         GOSSIP_TRY(capturePartsBy(pattern));
+        layout.names.meaning = describeNamedParts(manifest.samples);
     } else {
         return error(GOSSIP_TEXT("%1: \"%2\" names no field of the file names; examples are %3"),
                      {kPartPatternKey, pattern, "field2, field1+field2, folder+field1, (none)"});
     }
-    layout.names.meaning = describeNamedParts(manifest.samples);
     if (layout.names.meaning.text.empty()) {
         return error(GOSSIP_TEXT("%1: \"%2\" matches no file name; one of them is %3"),
                      {kPartPatternKey, pattern, std::string(fileNameOf(m_paths.front()))});

@@ -293,6 +293,10 @@ std::vector<LocalizedText> partAssumptions(const ImportReport& report)
             {GOSSIP_TEXT("Images that differ only in a name such as \"%1\" count as views of one part."),
              {view->view}});
     }
+    const bool areImages = layout.kind == SourceKind::folders || layout.kind == SourceKind::list;
+    if (sentences.empty() && areImages && !report.samples.empty()) {
+        sentences.push_back({GOSSIP_TEXT("No part is named, so each image counts as a part of its own."), {}});
+    }
     return sentences;
 }
 

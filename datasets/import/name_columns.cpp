@@ -79,7 +79,8 @@ const std::regex& stampExpression()
                                     R"([23]\d[-.]?[01]\d[-.]?[0-3]\d(?=\D(?:)" +
                                     clock + "))";
     static const std::string withoutDate =
-        R"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-2]\d[-.][0-5]\d[-.][0-5]\d)";
+        R"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-2]\d[-.][0-5]\d[-.][0-5]\d|)"
+        R"(1[5-9]\d{8}(?=\D\d{3}))";  // The last are the seconds since 1970, before their fraction.
     static const std::regex expression(R"((?:^|\D)(?:()" + date + R"()(?:\D{1,4}()" + clock + "))?|(" + withoutDate +
                                            R"())(?!\d)(?:\D(\d{3,9})(?!\d))?)",
                                        std::regex::icase);
@@ -175,15 +176,18 @@ void takeBackFalseTimes(std::span<NameColumn> columns)
         return;
     }
     // The seconds of a camera that takes a photo every ten are few as well, but they have gaps.
-    const bool numbersPhotos =
-        last->distinct > 1 && last->distinct <= kUsualMaxPhotos && std::ranges::max(last->numbers) <= last->distinct;
+    const auto countsPhotos = [](const NameColumn& each) {
+        return each.distinct > 1 && each.distinct <= kUsualMaxPhotos && std::ranges::max(each.numbers) <= each.distinct;
+    };
+    const bool numbersPhotos = countsPhotos(*last);
     for (NameColumn& column : columns) {
         std::size_t repeats = 0;
         for (std::size_t i = 1; i < column.groups.size(); ++i) {
             repeats += std::size_t(column.groups[i] == column.groups[i - 1]);
         }
-        const bool isSerial = column.meaning == Meaning::fraction && 4 * repeats > column.groups.size();
-        if (isSerial || (numbersPhotos && isStamp(column))) {
+        const bool isSerial = 4 * repeats > column.groups.size();
+        const bool isNoFraction = column.meaning == Meaning::fraction && (isSerial || countsPhotos(column));
+        if (isNoFraction || (numbersPhotos && isStamp(column))) {
             column.meaning = Meaning::unknown;
         }
     }

@@ -3,6 +3,7 @@
 
 #include "datasets/folders/name_digits.h"
 #include "datasets/folders/name_fields.h"
+#include "datasets/folders/shared_parts.h"
 #include "datasets/import/sample_groups.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/text/ascii.h"
@@ -48,6 +49,7 @@ private:
     [[nodiscard]] bool groupsFollowClass(const PartNumbers& groups) const;
     [[nodiscard]] bool tellsOnlyClass(const NameColumn& column) const;
     [[nodiscard]] bool restartsIn(const PartNumbers& groups, const PartNumbers& scope) const;
+    [[nodiscard]] bool recursIn(const PartCandidate& candidate, const PartNumbers& scope) const;
     [[nodiscard]] bool countsAnewInEachClass(const PartCandidate& candidate) const;
     [[nodiscard]] bool restartsInFolders(const PartCandidate& candidate) const;
     [[nodiscard]] bool wouldIsolateImages(const PartNumbers& groups, std::size_t field) const;
@@ -61,6 +63,7 @@ private:
     PartNumbers m_classes;
     PartNumbers m_sources;  ///< The images of one site and given split.
     PartNumbers m_places;   ///< Those of one class within them.
+    NameColumn m_days;      ///< The folders that are named after a date.
     FieldNumbers m_classFields;
     /// The images whose names are equal but for the folder, the class, the lot and the date. Copies of a file are not
     /// among them, because they say nothing about how the images are numbered.
@@ -76,8 +79,15 @@ CandidateSearch::CandidateSearch(std::span<const Sample> samples, std::vector<Na
                                    return each.site + "/" +
                                           std::to_string(int(each.givenSplit.value_or(Split::training)));
                                })),
-      m_places(commonGroups(m_classes, m_sources))
+      m_places(commonGroups(m_classes, m_sources)),
+      m_days{.field = kDayField, .groups = m_columns.front().groups}
 {
+    std::vector<std::string> days(samples.size());
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        const std::size_t firstInFolder = m_days.groups[i];
+        days[i] = firstInFolder == i ? "/" + partNamedBy(samples[i], {kDayField}) : days[firstInFolder];
+    }
+    m_days.groups = groupsOfEqual(std::vector<std::string_view>(days.begin(), days.end()));
     FieldNumbers numbering;
     for (const NameColumn& column : std::span(m_columns).subspan(1)) {
         if (tellsOnlyClass(column)) {
@@ -127,6 +137,19 @@ bool CandidateSearch::restartsIn(const PartNumbers& groups, const PartNumbers& s
     return repeatedNames > 0 && 2 * repeatedNames >= countCuts(groups, scope);
 }
 
+/// Returns true if \p scope divides the groups of \p candidate, and they evidently are the same parts on both sides.
+bool CandidateSearch::recursIn(const PartCandidate& candidate, const PartNumbers& scope) const
+{
+    if (countCuts(candidate.groups, scope) == 0) {
+        return false;
+    }
+    std::vector<std::string> names;
+    for (const Sample& sample : m_samples) {
+        names.push_back(partNamedBy(sample, candidate.fields));
+    }
+    return nameTheSameParts(m_samples, names, scope);
+}
+
 /// Returns true if the images of each class use nearly all numbers from the first one on.
 bool CandidateSearch::countsAnewInEachClass(const PartCandidate& candidate) const
 {
@@ -150,6 +173,9 @@ bool CandidateSearch::countsAnewInEachClass(const PartCandidate& candidate) cons
 bool CandidateSearch::restartsInFolders(const PartCandidate& candidate) const
 {
     const PartNumbers& groups = candidate.groups;
+    if (recursIn(candidate, m_sources)) {
+        return false;
+    }
     if (countGroups(commonGroups(groups, m_places)) == groups.size()) {
         const bool isCounter = candidate.column.countsUp && candidate.column.meaning != Meaning::part;
         return isCounter || restartsIn(groups, m_places);
@@ -188,6 +214,10 @@ void CandidateSearch::addScopes(PartCandidate& candidate) const
         if (mayRestart && own.countsUp && restartsIn(candidate.groups, scope.groups)) {
             divideBy(scope);
         }
+    }
+    if (own.countsUp && own.meaning != Meaning::part && restartsIn(candidate.groups, m_days.groups) &&
+        !recursIn(candidate, m_days.groups)) {
+        divideBy(m_days);
     }
     if (own.meaning != Meaning::lot && restartsInFolders(candidate)) {  // A lot has images of all classes.
         divideBy(m_columns.front());
@@ -357,7 +387,7 @@ std::vector<PartCandidate> findCandidatesAmongNumbers(std::span<const Sample> sa
     std::vector<PartCandidate> candidates = CandidateSearch(renamed, describeNameColumns(renamed)).run();
     for (PartCandidate& candidate : candidates) {
         for (std::size_t& field : candidate.fields) {
-            field += field == 0 || field == kBaseField ? 0 : kBaseField;
+            field += field == 0 || field == kBaseField || field == kDayField ? 0 : kBaseField;
         }
     }
     return candidates;
@@ -388,7 +418,7 @@ std::vector<PartCandidate> findCandidatesAmongDigits(std::span<const Sample> sam
     std::vector<PartCandidate> candidates = CandidateSearch(renamed, describeDigitColumns(renamed, samples)).run();
     for (PartCandidate& candidate : candidates) {
         for (std::size_t& field : candidate.fields) {
-            field += field == 0 ? 0 : kLastNumberField;
+            field += field == 0 || field == kDayField ? 0 : kLastNumberField;
         }
     }
     return candidates;

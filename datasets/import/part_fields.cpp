@@ -144,11 +144,14 @@ bool needsNoQuestion(std::span<const PartCandidate> candidates)
 /// Returns the groups that \p rule makes of the \p samples.
 PartNumbers groupsByRule(std::span<const Sample> samples, const PartRule& rule)
 {
-    std::vector<std::string> parts;
-    for (const Sample& sample : samples) {
-        parts.push_back(partNamedBy(sample, fieldsFor(sample, rule)));
+    std::vector<Sample> named(samples.begin(), samples.end());
+    NameFields names;
+    applyPartRule(rule, named, names);
+    std::vector<std::string_view> parts;
+    for (const Sample& sample : named) {
+        parts.push_back(sample.part);
     }
-    return groupsOfEqual(std::vector<std::string_view>(parts.begin(), parts.end()));
+    return groupsOfEqual(parts);
 }
 
 /// Returns true if the \p usual fields divide the parts that the names of one \p scheme suggest by themselves, or join
@@ -251,6 +254,29 @@ Guess guessStorableRules(Naming all)
     return guess;
 }
 
+/// Returns true if the best candidate is a time, and the photos of one second are only some of a burst.
+bool areTimesWithinBursts(const Naming& all)
+{
+    if (all.candidates.empty() || all.candidates.front().column.meaning != NameColumn::Meaning::stamp) {
+        return false;
+    }
+    const PartRule rule{.bursts = proposeBursts(all.samples)};
+    return countCuts(all.candidates.front().groups, groupsByRule(all.samples, rule)) == 0;
+}
+
+/// Adds the bursts among the images that the first rule leaves alone.
+void addBursts(Guess& guess, std::vector<Sample> samples)
+{
+    PartRule rule = guess.rules.empty() ? PartRule() : guess.rules.front();
+    NameFields names;
+    applyPartRule(rule, samples, names);
+    rule.bursts = proposeBursts(samples);
+    if (rule.bursts && patternOfRule(rule).size() <= kMaxPartPatternLength) {
+        guess.rules.resize(std::max<std::size_t>(guess.rules.size(), 1));
+        guess.rules.front() = std::move(rule);
+    }
+}
+
 /// Returns an image that has all fields of the \p rules, and different values in them if possible.
 const Sample& exampleFor(std::span<const PartRule> rules, std::span<const Sample> samples)
 {
@@ -300,7 +326,8 @@ void proposeParts(ImportReport& report, std::span<const SamplePair> similar)
         return;
     }
     findBestCandidates(all);
-    const Guess guess = guessStorableRules(all);
+    Guess guess = areTimesWithinBursts(all) ? Guess() : guessStorableRules(all);
+    addBursts(guess, all.samples);
     if (guess.rules.empty()) {
         return;
     }
@@ -311,7 +338,6 @@ void proposeParts(ImportReport& report, std::span<const SamplePair> similar)
         return;
     }
     applyPartRule(rule, report.samples, report.layout.names);
-    report.layout.names.meaning = describeNamedParts(report.samples);
     Question question = askForPartField(guess.rules, all.samples);
     question.isSafe = guess.isSafe;
     blockGuessesThatJoinAClass({&question, 1}, report.samples, findParts(report.samples, {}));

@@ -14,8 +14,8 @@ namespace gossip::datasets {
 /// Of several findPartCandidates(), the first of these that tells them apart decides: their classes, a word such as
 /// "SN", their place in the name, how many images they group, and which of them joins images that look alike. If
 /// several are left, or only a few large groups, or if a whole class would be one part, it adds a question that blocks.
-/// A site that names its images in its own way gets its own fields. Since the layout cannot hold those, they are the
-/// first answer of a question, which blocks only in doubt.
+/// A site that names its images in its own way gets its own fields. They are the first answer of a question, which
+/// blocks only in doubt. The images that no field groups may still come in bursts; see proposeBursts().
 /// Any thread may call it.
 /// \param report  Its samples have their content hashes.
 /// \param similar  A result of findSimilarImages().

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/user_dataset.h"
 
+#include "datasets/folders/shared_parts.h"
 #include "datasets/import/class_labels.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/dataset_builder.h"
@@ -212,6 +213,9 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     if (spec.import->partPattern.empty()) {
         proposeParts(report, m_similar);
         m_layout = report.layout;
+        if (const std::optional<std::size_t> level = findLevelOfViews(report, spec.import->levels.size())) {
+            return readWithLevelOfViews(spec, *level, progress);
+        }
     }
     Result<Dataset> data = buildCorrected(report, m_similar, spec);
     if (!data) {
@@ -224,6 +228,16 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     addImageWarnings(report, *found.files, *m_decoded, *spec.import);
     finishReport(report, data->hasGivenTest);
     return LoadedData{std::move(*data), std::move(report), found.files};
+}
+
+/// Reads the images again, without taking the folders of \p level for sites.
+Result<LoadedData> UserSource::readWithLevelOfViews(DatasetSpec spec, std::size_t level, const LoadProgress& progress)
+{
+    spec.import->levels = rolesUpTo(m_layout, level, FolderRole::ignore);
+    GOSSIP_TRY_ASSIGN(LoadedData loaded, read(spec, progress));
+    loaded.report.layout.levels[level].dependsOnOpenPart = true;
+    loaded.report.questions.push_back(askAboutLevelOfViews(loaded.report.layout, level));
+    return loaded;
 }
 
 Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)

@@ -45,6 +45,7 @@ private:
     Result<void> decode(const DatasetSpec& spec, const LoadProgress& progress);
     Result<void> findSimilar(const std::vector<Sample>& samples, const LoadProgress& progress);
     Result<LoadedData> readImages(const DatasetSpec& spec, const LoadProgress& progress);
+    Result<LoadedData> readWithLevelOfViews(DatasetSpec spec, std::size_t level, const LoadProgress& progress);
     Result<LoadedData> readByEarlierRule(DatasetSpec spec, const LoadProgress& progress);
     Result<LoadedData> readTables(const DatasetSpec& spec);
     Result<Dataset> buildCorrected(ImportReport& report, std::span<const SamplePair> similar, DatasetSpec spec) const;

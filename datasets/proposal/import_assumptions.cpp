@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/proposal/import_assumptions.h"
 
-#include "datasets/folders/name_fields.h"
-#include "datasets/folders/name_rules.h"
 #include "datasets/proposal/inspect.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/scenario/fields.h"
@@ -31,18 +29,9 @@ std::string columnWithRole(const datasets::Layout& layout, Column::Role role)
     return column == layout.columns.end() ? std::string() : column->name;
 }
 
-/// Where sites have their own fields, only the first answer of the question about them has the whole pattern.
-std::string assumedPartPattern(const datasets::ImportReport& report)
+bool levelsDependOnOpenPart(const datasets::Layout& layout)
 {
-    const std::string key = datasets::importTextSetting("part_pattern", "");
-    for (const Question& question : report.questions) {
-        for (const std::string& setting : question.choices.front().settings) {
-            if (setting.starts_with(key)) {
-                return setting.substr(key.size());
-            }
-        }
-    }
-    return datasets::partPatternOf(report.layout.names.part);
+    return std::ranges::any_of(layout.levels, &datasets::FolderLevel::dependsOnOpenPart);
 }
 
 /// Sites need no such care, because a scenario names them, and so fails if they are found differently.
@@ -55,7 +44,7 @@ void storeLevelsOfPartsAndSplits(ImportSpec& import, const datasets::ImportRepor
     const auto blocks = [](const Question& each) {
         return !each.isSafe && (each.kind == Question::Kind::sites || each.kind == Question::Kind::classes);
     };
-    if (decideSplit && std::ranges::none_of(report.questions, blocks)) {
+    if ((decideSplit || levelsDependOnOpenPart(report.layout)) && std::ranges::none_of(report.questions, blocks)) {
         import.levels = roles;
     }
 }
@@ -80,10 +69,9 @@ void storeAssumptions(ImportSpec& import, const datasets::ImportReport& report, 
         return;
     }
     fillIfOpen(import.viewPattern, data.views.pattern);
-    // Without its stored level, a folder is taken for a part only while the pattern is open.
-    const bool hasPartFolders = std::ranges::count(layout.levels, FolderRole::part, &datasets::FolderLevel::role) > 0;
-    if (!hasPartFolders || std::ranges::count(import.levels, FolderRole::part) > 0) {
-        fillIfOpen(import.partPattern, assumedPartPattern(report));
+    if (!levelsDependOnOpenPart(layout) || import.levels.size() >= layout.levels.size()) {
+        fillIfOpen(import.partPattern, layout.names.pattern);
+        fillIfOpen(import.partPattern, kNone);
     }
 }
 

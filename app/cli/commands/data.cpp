@@ -81,7 +81,7 @@ std::string levelsText(const datasets::Layout& layout)
     constexpr int kRoleWidth = 8;
     std::string text;
     for (std::size_t i = 0; i < layout.levels.size(); ++i) {
-        const auto& [role, distinct, examples] = layout.levels[i];
+        const auto& [role, distinct, examples, dependsOnOpenPart] = layout.levels[i];
         const std::string label = padded("Level " + std::to_string(i + 1), kReportLabelWidth);
         std::string names = commaSeparated(examples);
         if (distinct > examples.size()) {
