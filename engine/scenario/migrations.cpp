@@ -32,7 +32,12 @@ void keepPartRuleOfVersion1(Json& document)
     const Json* import = findValue(document, "dataset.import");
     const Json* pattern = findValue(document, kKey);
     const bool isOpen = (import == nullptr || import->is_object()) && (pattern == nullptr || *pattern == "");
-    if (isOpen && isStoredForUserData(document)) {
+    if (!isStoredForUserData(document)) {
+        return;
+    }
+    if (pattern != nullptr && !isOpen) {
+        setValueAtPath(document, "dataset.import.folds_by_site", true);
+    } else if (isOpen) {
         const bool isOf40 = findValue(document, "dataset.split.fold") != nullptr;
         setValueAtPath(document, kKey, isOf40 ? kPartRuleOf40 : kPartRuleOf31);
     }
@@ -47,6 +52,7 @@ bool hasEarlierPartRule(const DatasetSpec& dataset)
 
 void dropEarlierPartRule(DatasetSpec& dataset)
 {
+    dataset.import->hasFoldsBySite = false;
     if (hasEarlierPartRule(dataset)) {
         dataset.import->partPattern.clear();
     }

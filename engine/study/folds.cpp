@@ -252,7 +252,8 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
                            .sourceBytes = double(data->sourceBytes) * (1.0 + double(data->test.count()) / trained),
                            .warnings = data->warnings};
     GOSSIP_TRY(folds.collectSites(scenario));
-    folds.m_sharesFolds = !isTable(*data) && !hasEarlierPartRule(scenario.dataset);
+    folds.m_sharesFolds =
+        !isTable(*data) && !hasEarlierPartRule(scenario.dataset) && !scenario.dataset.import->hasFoldsBySite;
     SharedFolds shared(*data);
     for (std::size_t i = 0; i < folds.m_sites.size(); ++i) {
         Site& site = folds.m_sites[i];

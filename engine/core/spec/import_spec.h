@@ -84,6 +84,9 @@ struct ImportSpec {
     std::string classPattern;
     /// The fields of the names that identify the part, such as "field2" or "folder+field1", or such an expression.
     std::string partPattern;
+    /// True for the stored work of version 3.1 or 4.0 with a partPattern of its own. Those versions dealt each site's
+    /// parts to the folds alone, even if another site had the same part.
+    bool hasFoldsBySite = false;
     /// A regular expression that finds the view in the path of an image. Images whose paths differ only in its last
     /// match are views of one part. If it is empty, it is proposed. With kNone, every image is a part of its own.
     std::string viewPattern;

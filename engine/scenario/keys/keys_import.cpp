@@ -179,6 +179,8 @@ void addRoleKeys(const Rows& rows)
                GOSSIP_TEXT("The field of the file names that identifies the part, such as field2 or folder+field1, or "
                            "(none). If it is empty, the field that the names suggest is used. A "
                            "regular expression with one capture group also works."));
+    rows.value("dataset.import.folds_by_site", GOSSIP_MEMBER(dataset.import->hasFoldsBySite),
+               numberIn<bool>(0, 1).omittedAt(false));
     rows.text("dataset.import.view_pattern", GOSSIP_MEMBER(dataset.import->viewPattern), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("View pattern in file names"),
                GOSSIP_TEXT("A regular expression whose one capture group finds the view in the path of an image, such "

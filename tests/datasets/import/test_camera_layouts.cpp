@@ -3,6 +3,7 @@
 #include "datasets/proposal/import_export.h"
 #include "datasets/proposal/inspect.h"
 #include "engine/core/spec/import_spec.h"
+#include "engine/scenario/migrations.h"
 #include "engine/scenario/parser.h"
 #include "engine/study/folds.h"
 #include "tests/datasets/support/user_files.h"
@@ -122,6 +123,19 @@ private Q_SLOTS:
         QCOMPARE(import->report.sites.size(), std::size_t{2});
         QVERIFY(import->data->warnings.toFix.empty());
         QCOMPARE(countFoundParts(*import->data), 2 * kParts);
+        QCOMPARE(countDividedParts(*import), 0);
+    }
+
+    void storedWorkWithItsOwnPatternKeepsItsFolds()
+    {
+        write("plant<k>/<class>/<code>", 3);
+        Result<ImportResult> import = inspect();
+        QVERIFY(import);
+        QString stored = QString::fromStdString(toJson(import->report.proposal));
+        stored.replace("\"schema_version\": 2", "\"schema_version\": 1");
+        import->report.proposal = *parseScenario(stored.toStdString());
+        QCOMPARE_GT(countDividedParts(*import), kParts / 2);
+        dropEarlierPartRule(import->report.proposal.dataset);
         QCOMPARE(countDividedParts(*import), 0);
     }
 
