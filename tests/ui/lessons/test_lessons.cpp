@@ -306,7 +306,7 @@ void TestLessons::everyStepStaysOnTheChart()
     const QStringList charts = {
         "Consensus distance left [%]",    "Consensus distance left [%]",     "Parameter divergence",
         "Error of the workers’ mean [%]", "Share of all possible steps [%]", "Consensus distance left [%]"};
-    std::vector<report::ColorRole> colors;
+    std::vector<report::Color> colors;
     for (int step = 0; step < 6; ++step) {
         rig.session.goToStep(std::size_t(step));
         rig.session.setGuess(0);
