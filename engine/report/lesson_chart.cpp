@@ -19,7 +19,9 @@ Color lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index)
 Line lessonStepLine(std::size_t index, Color color)
 {
     const std::vector<std::vector<double>> dashes = {{4, 2}, {1, 2}, {4, 2, 1, 2}, {4, 2, 1, 2, 1, 2}};
-    return {.name = {}, .colorRole = color, .points = {}, .dashes = dashes[index % dashes.size()], .width = 1.1};
+    // The dashes skip one when the shades begin again, or else the two would repeat together.
+    const std::size_t pattern = (index + std::size_t(color.shade / kShades)) % dashes.size();
+    return {.name = {}, .colorRole = color, .points = {}, .dashes = dashes[pattern], .width = 1.1};
 }
 
 std::optional<Axis> lessonTimeSeriesAxis(const std::string& metric)
