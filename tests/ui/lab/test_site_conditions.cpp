@@ -255,6 +255,8 @@ private Q_SLOTS:
         };
         protocol.showPopup();
         QCOMPARE(listedCount(), 6);
+        QTest::keyClick(protocol.view(), Qt::Key_End);
+        QCOMPARE(protocol.view()->currentIndex().data().toString(), "More…");
         protocol.hidePopup();
         user::choose(*m_page, "Protocol", "More…");
         QCOMPARE(protocol.currentText(), "Gossip: GoSGD");

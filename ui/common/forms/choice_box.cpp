@@ -13,6 +13,12 @@ ChoiceBox::ChoiceBox(QWidget* parent) : QComboBox(parent)
     setSizeAdjustPolicy(QComboBox::AdjustToContents);
     setFocusPolicy(Qt::StrongFocus);
     connect(this, &QComboBox::activated, this, &ChoiceBox::activate);
+    // The End key and typed letters reach hidden items too.
+    connect(this, &QComboBox::highlighted, this, [this](int row) {
+        if (row > m_moreRow && static_cast<QListView*>(view())->isRowHidden(row)) {
+            view()->setCurrentIndex(model()->index(m_moreRow, 0));
+        }
+    });
     connect(this, &QComboBox::currentIndexChanged, this, [this](int row) {
         if (row != m_moreRow) {
             m_lastChoice = row;

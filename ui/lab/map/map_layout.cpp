@@ -65,7 +65,7 @@ QPointF unitCirclePoint(int index, int count)
 // --- Cards with test images ---
 
 /// Returns the size that the image cards of \p workers need together with their gaps, measured in cards.
-QSizeF imageCardsExtent(int workers)
+QSizeF imageCardsExtent(int workers, bool hasServer)
 {
     if (workers == 1) {
         return {1.5, 1.5};
@@ -74,12 +74,12 @@ QSizeF imageCardsExtent(int workers)
         return {2.5, 1.5};
     }
     if (workers <= 4) {
-        return {2.5, 2.35};
+        return {2.5, hasServer ? 2.6 : 2.35};  // The server stands between the two rows.
     }
     return {2.5, 3.15};
 }
 
-std::vector<QRectF> imageCardPlaces(int workers, const QRectF& bounds)
+std::vector<QRectF> imageCardPlaces(int workers, bool hasServer, const QRectF& bounds)
 {
     // For each number of workers, the centers of the cards, as fractions of the area in which a center can lie.
     const std::vector<QPointF> centers[MapLayout::kMaxImageCards] = {
@@ -89,13 +89,13 @@ std::vector<QRectF> imageCardPlaces(int workers, const QRectF& bounds)
         {{0.0, 0.0}, {1.0, 0.0}, {1.0, 1.0}, {0.0, 1.0}},
         {{0.5, 0.0}, {1.0, 0.5}, {0.9, 1.0}, {0.1, 1.0}, {0.0, 0.5}},
         {{0.1, 0.0}, {0.9, 0.0}, {1.0, 0.5}, {0.9, 1.0}, {0.1, 1.0}, {0.0, 0.5}}};
-    const QSizeF extent = imageCardsExtent(workers);
+    const QSizeF extent = imageCardsExtent(workers, hasServer);
     const QSizeF& unit = MapLayout::kImageCardSize;
     const double scale =
         std::min(bounds.width() / extent.width() / unit.width(), bounds.height() / extent.height() / unit.height());
     const QSizeF card = unit * scale;
     // In a very wide or high map, these limits keep the cards together instead of pushing them to the edges.
-    const QSizeF used(std::min(bounds.width(), 3.0 * card.width()),
+    const QSizeF used(std::min(bounds.width(), (hasServer ? 3.8 : 3.0) * card.width()),
                       std::min(bounds.height(), 1.1 * extent.height() * card.height()));
     const QRectF area = centeredAt(bounds.center(), used - card);
     std::vector<QRectF> places;
@@ -385,7 +385,7 @@ MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRec
     const bool isStar = graph == MapGraph::star;
     const int outerWorkers = isStar ? workers - 1 : workers;
     if (shape == Shape::imageCard) {
-        layout.replicas = imageCardPlaces(workers, bounds);
+        layout.replicas = imageCardPlaces(workers, hasServer, bounds);
     } else if (shape == Shape::classCard) {
         layout.replicas = classCardPlaces(outerWorkers, scenario.workers.groups, bounds, nameHeight);
     } else {

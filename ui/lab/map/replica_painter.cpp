@@ -347,6 +347,9 @@ ReplicaPainter::Appearance ReplicaPainter::appearanceOf(int replica, const LabMo
     } else if (status.interventions->isInDropout(replica)) {
         appearance.fault = tr("link down");
         appearance.faultColor = theme().cut;
+    } else if (index < status.workers.size() && status.workers[index].state == WorkerState::rejoining) {
+        appearance.fault = workerStateText(WorkerState::rejoining);  // On a poor link, fetching a model takes a while.
+        appearance.faultColor = theme().muted;
     }
     showMeasurement(index, *moment, appearance);
     return appearance;
