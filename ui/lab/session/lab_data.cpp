@@ -123,14 +123,14 @@ Result<ScenarioDocument> withExperimentOf(const ScenarioDocument& recipe, const 
     GOSSIP_TRY_ASSIGN(const ScenarioDocument resized,
                       withValuesFrom(recipe, current, {"protocol.id", "workers.count", "clock"}));
     std::vector<std::string> keys = {"seed",     "workers.speed",    "workers.step_ms", "workers.step_jitter",
-                                     "topology", "topology_changes", "faults",          "sites"};
+                                     "topology", "topology_changes", "faults"};
     for (const FieldInfo& field : editableFields(current)) {
         if (field.path.starts_with("network.") || field.path.starts_with("pc.") ||
             field.path.starts_with("protocol.")) {
             keys.push_back(field.path);
         }
     }
-    Scenario kept = current;  // The recipe may have other sites.
+    Scenario kept = current;  // The sites come with the data, so a scheduled change of one must follow or go.
     kept.workers.names = resized.scenario().workers.names;
     kept.workers.groups = resized.scenario().workers.groups;
     gossip::scenario::adaptToSiteNames(kept, current.workers);
