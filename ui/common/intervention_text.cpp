@@ -28,8 +28,8 @@ QString filledInterventionText(const char* text, const QStringList& arguments)
 QString titleOfSite(const gossip::Scenario& scenario, const std::string& site)
 {
     const std::vector<int> workers = workersOfSite(scenario.workers, site);
-    const bool isWorker = workers.size() == 1 && workerText(scenario, workers.front()).toStdString() == site;
-    return isWorker ? workerTitle(scenario, workers.front()) : siteText(site);
+    const bool hasNameOfWorker = !workers.empty() && workerText(scenario, workers.front()).toStdString() == site;
+    return hasNameOfWorker ? workerTitle(scenario, workers.front()) : siteText(site);
 }
 
 QString changedConditionsText(const gossip::Intervention& change, const gossip::Scenario& scenario)

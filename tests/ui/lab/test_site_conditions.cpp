@@ -114,7 +114,7 @@ private Q_SLOTS:
         QVERIFY(next().sites.empty());
     }
 
-    void theSitesSurviveOtherDataAndAnotherNumberOfWorkers()
+    void aSiteKeepsItsLinkWithMoreWorkersAndOtherDataBringTheirOwnSites()
     {
         user::choose(*m_page, "PC", "Switched off now and then");
         user::choose(*m_page, "For", "B");
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(conditionsOf(next(), "B").latencyMs, 100.0);
         const Result<LabSettings::State> other = m_lab->settings().withData("points");
         QVERIFY(other);
-        QCOMPARE(conditionsOf(other->document.scenario(), "1").latencyMs, 100.0);
+        QVERIFY(other->document.scenario().sites.empty());
         QVERIFY(other->document.scenario().pc.kind == PcKind::switchedOff);
     }
 
