@@ -285,6 +285,7 @@ GroupSnapshot GroupView::snapshot(double nowS)
     }
     result.islands = islands();
     StepStatistics total;
+    std::vector<double> unheardS;
     std::optional<bool> hasLocalSteps;  // It is set if the protocol has rounds.
     for (const auto& owned : m_shared.workerReplicas()) {
         Replica& worker = *owned;
@@ -303,8 +304,10 @@ GroupSnapshot GroupView::snapshot(double nowS)
             result.parameters.push_back(worker.x);
         }
         result.rows.push_back(row);
+        // Every report of a proxy sets this time; see ReplicaDirectory::updateProxy().
+        unheardS.push_back(isLocal(worker.id) ? 0.0 : nowS - worker.suspendedSinceS);
     }
-    m_shared.timeout.adaptTo(result.rows);
+    m_shared.timeout.adaptTo(result.rows, unheardS);
     excludeAttackers(*activeInterventions(), result.rows);
     // On the live clock, a worker may have crashed since the islands were computed.
     removeDeadWorkers(result.islands, result.rows);

@@ -75,7 +75,7 @@ void Timeout::adaptTo(const ActiveInterventions& interventions)
     update();
 }
 
-void Timeout::adaptTo(const std::vector<WorkerRow>& rows)
+void Timeout::adaptTo(const std::vector<WorkerRow>& rows, const std::vector<double>& unheardS)
 {
     if (m_scenario.clock == Clock::simulated) {
         return;
@@ -96,7 +96,7 @@ void Timeout::adaptTo(const std::vector<WorkerRow>& rows)
             pace = {.busyS = busyS, .steps = row.steps, .stepS = stepS};
         }
         // The step in progress may already have taken longer than the earlier ones.
-        stepsS.push_back(std::max(pace.stepS, busyS - pace.busyS));
+        stepsS.push_back(std::max(pace.stepS, busyS - unheardS[std::size_t(row.worker)] - pace.busyS));
     }
     m_measuredLagS = lagS(stepsS);
     update();

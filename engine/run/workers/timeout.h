@@ -24,7 +24,8 @@ public:
     /// Call this at the start, and whenever the faults have changed.
     void adaptTo(const ActiveInterventions& interventions);
     /// Measures the workers' steps since the last call. In real time, they can take longer than the scenario says.
-    void adaptTo(const std::vector<WorkerRow>& rows);
+    /// \param unheardS  For each row, the time since its worker last reported. Silence is no sign of a slow step.
+    void adaptTo(const std::vector<WorkerRow>& rows, const std::vector<double>& unheardS);
 
     [[nodiscard]] double seconds() const { return m_seconds.load(std::memory_order_relaxed); }
     /// Returns the time that the slowest link now needs for an answer, even if one message has to be retransmitted.

@@ -103,11 +103,11 @@ void TestDefaultTimeout::inRealTimeItFollowsTheMeasuredSteps()
     const RunConstants constants = runConstantsOf(scenario, 100);
     Timeout timeout(scenario, constants);
     timeout.adaptTo(ActiveInterventions(scenario, false));
-    const auto record = [&](double timeS, WorkerRow fast, WorkerRow slow) {
+    const auto record = [&](double timeS, WorkerRow fast, WorkerRow slow, double unheardS = 0.0) {
         fast.timeS = timeS;
         slow.timeS = timeS;
         slow.worker = 1;
-        timeout.adaptTo({fast, slow});
+        timeout.adaptTo({fast, slow}, {0.0, unheardS});
         return timeout.seconds();
     };
     const auto row = [](std::uint64_t steps, double waitedS, bool isAlive) {
@@ -118,6 +118,7 @@ void TestDefaultTimeout::inRealTimeItFollowsTheMeasuredSteps()
         return made;
     };
     QCOMPARE(record(0.0, {}, {}), 1.0);
+    QVERIFY(record(1.9, row(10, 0.9, true), row(0, 0.0, true), 1.8) < 1.5);  // A PC that is silent is not slow.
     // The first worker takes 0.1 s a step. The second has not finished one, and then turns out to take 3 s.
     QVERIFY(record(2.0, row(10, 1.0, true), row(0, 0.0, true)) > 10 * 1.9);
     QVERIFY(record(3.0, row(10, 2.0, true), row(1, 0.0, true)) > 10 * 2.9);
