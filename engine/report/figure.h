@@ -111,6 +111,8 @@ struct LineFigure {
     std::optional<TargetLine> targetLine = {};
     std::vector<Marker> markers = {};
     LocalizedText cornerNote = {};  ///< In a chart with markers, what the bottom left corner stands for.
+    /// Sorted by their start. They are too many for bands and names, and share one strip along the x axis.
+    std::vector<FaultSpan> randomFaults = {};
 };
 
 /// A matrix of colored cells.

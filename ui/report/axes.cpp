@@ -182,6 +182,31 @@ void drawFaultSpans(const std::vector<report::FaultSpan>& spans, const Axes& axe
     }
 }
 
+/// Joins the faults that touch on the canvas, so that thousands of them take only as many boxes as can be seen.
+void drawFaultStrip(const std::vector<report::FaultSpan>& spans, const Axes& axes, Canvas& canvas)
+{
+    constexpr double kHeight = 3.5;
+    constexpr double kMinWidth = 0.5;
+    std::map<report::ColorRole, std::vector<QRectF>> boxesByColor;
+    for (const report::FaultSpan& span : spans) {
+        if (span.to < axes.x.low || span.from > axes.x.high) {
+            continue;
+        }
+        const double left = axes.x.position(span.from);
+        const double right = std::max(axes.x.position(span.to), left + kMinWidth);
+        std::vector<QRectF>& boxes = boxesByColor[span.colorRole];
+        if (boxes.empty() || left > boxes.back().right()) {
+            boxes.emplace_back(left, axes.plot.bottom() - kHeight, 0.0, kHeight);
+        }
+        boxes.back().setRight(std::max(boxes.back().right(), right));
+    }
+    for (const auto& [color, boxes] : boxesByColor) {
+        for (const QRectF& box : boxes) {
+            canvas.fillRect(box, colorName(color), 0.7);
+        }
+    }
+}
+
 }  // namespace
 
 double AxisMap::share(double value) const
@@ -271,6 +296,7 @@ void drawAxes(const report::LineFigure& figure, const Axes& axes, const TickLabe
                        plot.adjusted(-4.0, 0.0, labeling.overhang, 0.0), canvas);
     }
     drawFaultSpans(figure.faultSpans, axes, canvas);
+    drawFaultStrip(figure.randomFaults, axes, canvas);
     if (figure.targetLine) {
         drawAcross(axes.y.position(figure.targetLine->at), {QStringLiteral("ink"), 0.6, {2.0, 2.0}});
     }

@@ -45,7 +45,7 @@ struct TickLabeling {
     double overhang = 3.0;  ///< How far the labels of the x axis may reach beyond its right end.
 };
 
-/// Draws the fault spans, the grid, the ticks and the target line.
+/// Draws the faults, the grid, the ticks and the target line.
 void drawAxes(const report::LineFigure& figure, const Axes& axes, const TickLabeling& labeling, const TextOf& text,
               Canvas& canvas);
 
