@@ -5,6 +5,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
 #include "engine/learning/scores/inspection.h"
+#include "engine/report/assumptions.h"
 #include "engine/report/run_result.h"
 #include "engine/report/sites_result.h"
 #include "engine/run/folder/run_files.h"
@@ -216,6 +217,9 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
     text += warningRows(resolved, summary, folder);
     text += summaryRow("Conditions", conditionsText(resolved, summary));
+    for (const LocalizedText& sentence : report::assumedConditions(resolved, summary.final.metrics.timeS)) {
+        text += summaryRow("", sentence.str());
+    }
     if (!resolved.model.init.empty()) {
         text += initialModelRow(resolved, folder);
     }

@@ -78,12 +78,11 @@ CurveSet emptyCurveSet(const Scenario& scenario)
             .isSimulated = scenario.clock == Clock::simulated};
 }
 
-LineFigure rankedValueFigure(const ComparisonResult& result, const std::vector<const VariantResult*>& variants,
-                             LocalizedText VariantResult::*name)
+LineFigure rankedValueFigure(const ComparisonResult& result, const std::vector<const VariantResult*>& variants)
 {
     CurveSet curves = emptyCurveSet(result.plan.firstScenario);
     for (const VariantResult* variant : variants) {
-        curves.groups.push_back({variant->*name, variant->variant.protocol, {}});
+        curves.groups.push_back({variant->name, variant->variant.protocol, {}});
     }
     LineFigure figure = curveFigure(curves, curveMetricOf(result.quality()));
     if (result.ranksByTime) {

@@ -36,8 +36,7 @@ double targetAccuracyOrZero(const Scenario& scenario);
 CurveSet emptyCurveSet(const Scenario& scenario);
 
 /// Returns a chart whose y axis is ComparisonResult::rankedValueOf(). It has a line without points for each of
-/// \p variants, in the style of its protocol and with the given \p name.
-LineFigure rankedValueFigure(const ComparisonResult& result, const std::vector<const VariantResult*>& variants,
-                             LocalizedText VariantResult::*name);
+/// \p variants, in the style of its protocol.
+LineFigure rankedValueFigure(const ComparisonResult& result, const std::vector<const VariantResult*>& variants);
 
 }  // namespace gossip::report

@@ -2,6 +2,7 @@
 #include "engine/report/comparison_report.h"
 
 #include "engine/core/text/format.h"
+#include "engine/report/assumptions.h"
 #include "engine/report/comparison_parts.h"
 #include "engine/report/pace_report.h"
 #include "engine/report/report_format.h"
@@ -353,8 +354,10 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
     const std::vector<GridSide> sides = gridSidesOf(result.plan);
     if (result.matchesTraffic()) {
         figures.emplace_back(measureAgainstTraffic(result, measure));
-    } else if (result.sweptKey) {
-        figures.emplace_back(sweepFigure(result));
+    } else if (result.isSweep()) {
+        for (const SweepMeasure each : sweepMeasuresOf(result)) {
+            figures.emplace_back(sweepFigure(result, each));
+        }
     } else if (isSmallFullGrid(sides, result.variants.size())) {
         figures.emplace_back(gridHeatMap(result, sides[0], sides[1]));
     }
@@ -398,12 +401,14 @@ std::vector<LocalizedText> variantWarnings(const ComparisonResult& result)
     return warnings;
 }
 
-Blocks comparisonOverview(const ComparisonResult& result)
+Blocks comparisonOverview(const ComparisonResult& result, std::optional<SweepMeasure> measure)
 {
     const auto isMeasured = [](const VariantResult& variant) { return variant.runs > 0; };
     const bool hasRuns = std::ranges::any_of(result.variants, isMeasured) || !result.tuning.empty();
     Figure chart = HeatMap();  // An empty heat map is blank.
-    if (hasRuns) {
+    if (hasRuns && measure && std::ranges::count(sweepMeasuresOf(result), *measure) > 0) {
+        chart = sweepFigure(result, *measure);
+    } else if (hasRuns) {
         chart = variantFigures(result).front();
     }
     Blocks blocks{Paragraph{Paragraph::Kind::headline, result.headline()}, FigureRow{{chart}}};
@@ -412,7 +417,9 @@ Blocks comparisonOverview(const ComparisonResult& result)
     }
     blocks.emplace_back(variantTable(result));
     addParagraph(blocks, Paragraph::Kind::warning, variantWarnings(result));
-    addParagraph(blocks, Paragraph::Kind::note, result.notes);
+    std::vector<LocalizedText> notes = assumedConditions(result.plan);
+    notes.insert(notes.end(), result.notes.begin(), result.notes.end());
+    addParagraph(blocks, Paragraph::Kind::note, std::move(notes));
     return blocks;
 }
 

@@ -45,12 +45,11 @@ std::optional<double> idleShareOf(const VariantResult& variant)
     return variant.waitedShare->mean;
 }
 
-/// Lists the settings that decide the pace and that the names of the variants do not show.
+/// Lists the settings that decide the pace and that neither the names of the variants nor assumedConditions() show.
 LocalizedText paceAssumptions(const ComparisonPlan& plan)
 {
     std::vector<LocalizedText> settings;
-    for (const char* key : {compare::kModelSizeKey, "workers.step_ms", "workers.count", "network.bandwidth_mbps",
-                            "network.latency_ms", "network.packet_loss"}) {
+    for (const char* key : {compare::kModelSizeKey, "workers.step_ms", "workers.count"}) {
         if (std::ranges::count(plan.keys, key) == 0) {
             settings.push_back({"%1 %2", {keyLabel(key), valueLabel(key, fieldValue(plan.scenario.scenario(), key))}});
         }

@@ -4,6 +4,8 @@
 #include "engine/compare/comparison.h"
 #include "engine/compare/plan/larger_model.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/joined_texts.h"
+#include "engine/report/assumptions.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/report_format.h"
 #include "engine/report/search_report.h"
@@ -152,6 +154,14 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
     return warnings;
 }
 
+/// States \p conditions where the blocks have got to, and in the caption of an exported chart.
+void addAssumptions(Document& document, std::vector<LocalizedText> conditions)
+{
+    document.chartContext.push_back(joinedTexts(GOSSIP_TEXT("%1 %2"), conditions));
+    conditions.insert(conditions.begin(), LocalizedText{GOSSIP_TEXT("Conditions."), {}});
+    addParagraph(document.blocks, Paragraph::Kind::note, std::move(conditions));
+}
+
 Document buildRunReport(const RunReportData& run, const DatasetDescriber& describe)
 {
     const Scenario scenario = scenarioAsRun(run.files);
@@ -170,6 +180,7 @@ Document buildRunReport(const RunReportData& run, const DatasetDescriber& descri
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warningsOf(run));
     std::ranges::move(runAnswer(run), std::back_inserter(blocks));
+    addAssumptions(document, assumedConditions(scenario, run.summary.final.metrics.timeS));
     blocks.emplace_back(Description{scenario.description});
     if (run.clusterResult) {
         addSection(blocks, sitesSection(*run.clusterResult));
@@ -239,6 +250,9 @@ LocalizedText comparisonQuestion(const ComparisonResult& result)
     }
     if (result.plan.hasLargerModel) {
         return {GOSSIP_TEXT("How long would the workers wait, and what bandwidth do they need?"), {}};
+    }
+    if (result.isSweep()) {
+        return {GOSSIP_TEXT("What if “%1” changes?"), {keyLabel(*result.sweptKey)}};
     }
     if (result.ranksByTime) {
         return {GOSSIP_TEXT("Which variant reaches the target accuracy first?"), {}};
@@ -326,7 +340,10 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     std::vector<FaultSpan> interventions;
     if (run) {
-        interventions = run->faultSpans;
+        // Mean curves can show only the faults that all runs meet, which random or varied ones are not.
+        if (std::ranges::count(plan.keys, "faults") == 0) {
+            interventions = run->faultSpans;
+        }
         warnings.insert(warnings.end(), run->files.readWarnings.begin(), run->files.readWarnings.end());
     }
     if (!result.isComplete) {
@@ -340,11 +357,14 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         addParagraph(blocks, Paragraph::Kind::question, {comparisonQuestion(result)});
     }
     addParagraph(blocks, Paragraph::Kind::headline, result.headline());
+    addAssumptions(document, assumedConditions(plan));
+    const bool picksBest = !plan.hasLargerModel && !result.isSweep();
     const Section limitations = limitationsSection({.scenario = scenario,
                                                     .run = run ? &*run : nullptr,
                                                     .seeds = featured.runs,
-                                                    .settings = plan.hasLargerModel ? 1 : result.variants.size(),
-                                                    .isSynthetic = dataset.isSynthetic});
+                                                    .settings = picksBest ? result.variants.size() : 1,
+                                                    .isSynthetic = dataset.isSynthetic,
+                                                    .hasFaults = plan.hasFaults});
     if (plan.searches) {
         addSearchResult(blocks, result);
         addSection(blocks, limitations);  // A manager should read them, and has no use for the settings.
@@ -378,6 +398,16 @@ std::vector<Figure> mainChartsOf(const Document& document)
         charts.erase(charts.begin() + 1, charts.end());
     }
     return charts;
+}
+
+Result<std::vector<LocalizedText>> readAssumedConditions(const std::string& folder)
+{
+    if (isComparisonFolder(folder)) {
+        GOSSIP_TRY_ASSIGN(const ComparisonOutcome outcome, readComparisonFolder(folder));
+        return assumedConditions(outcome.plan);
+    }
+    GOSSIP_TRY_ASSIGN(const RunFiles files, readRunFolder(folder));
+    return assumedConditions(scenarioAsRun(files), files.records.empty() ? 0.0 : files.records.back().metrics.timeS);
 }
 
 Result<Document> buildReport(const std::string& folder, const DatasetDescriber& describe,

@@ -43,6 +43,9 @@ struct StudyReportOptions {
 Result<Document> buildReport(const std::string& folder, const DatasetDescriber& describe,
                              const StudyReportOptions& options = {});
 
+/// Returns assumedConditions() of the run or comparison in \p folder. Blocks while reading the folder.
+Result<std::vector<LocalizedText>> readAssumedConditions(const std::string& folder);
+
 /// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
 std::vector<Figure> mainChartsOf(const Document& document);
 

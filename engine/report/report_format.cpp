@@ -5,6 +5,7 @@
 #include "engine/core/spec/intervention_kinds.h"
 #include "engine/core/spec/site_conditions.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"
 
@@ -43,43 +44,6 @@ TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario
         names += " … (" + std::to_string(replicas.size()) + ")";
     }
     return names;
-}
-
-/// Lists the values that \p intervention gives to links, such as "latency 20 ms, packet loss 5 %".
-LocalizedText linkSettingsText(const Intervention& intervention)
-{
-    LocalizedText all;
-    const auto add = [&all](const LocalizedText& setting) {
-        if (all.text.empty()) {
-            all = setting;
-        } else {
-            all = {GOSSIP_TEXT("%1, %2"), {all, setting}};
-        }
-    };
-    if (intervention.latencyMs) {
-        add({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*intervention.latencyMs, 5)}});
-    }
-    if (intervention.jitterMs) {
-        add({GOSSIP_TEXT("jitter %1 ms"), {formatSignificant(*intervention.jitterMs, 5)}});
-    }
-    if (intervention.bandwidthMbps == 0.0) {
-        add({GOSSIP_TEXT("bandwidth unlimited"), {}});
-    } else if (intervention.bandwidthMbps) {
-        add({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*intervention.bandwidthMbps, 7)}});
-    }
-    if (intervention.packetLoss) {
-        add({GOSSIP_TEXT("packet loss %1"), {formatCompactPercent(*intervention.packetLoss)}});
-    }
-    if (intervention.loss) {
-        add({GOSSIP_TEXT("dropped messages %1"), {formatCompactPercent(*intervention.loss)}});
-    }
-    if (intervention.dropouts) {
-        add({GOSSIP_TEXT("dropouts %1"), {formatCompactPercent(*intervention.dropouts)}});
-    }
-    if (intervention.pc) {
-        add({GOSSIP_TEXT("PC: %1"), {translatable(pcLabel(*intervention.pc))}});
-    }
-    return all;
 }
 
 }  // namespace
@@ -160,6 +124,58 @@ LocalizedText interventionLabel(const Intervention& intervention, const Scenario
         return {info.texts.band, {intervention.site}};
     }
     return {info.texts.band, {formatReplicaNames(intervention.workers, scenario)}};
+}
+
+std::string speedsText(const std::vector<double>& speeds)
+{
+    constexpr std::size_t kShown = 16;
+    if (speeds.size() > kShown) {
+        const auto [slowest, fastest] = std::ranges::minmax(speeds);
+        return formatShortest(slowest) + "–" + formatShortest(fastest);
+    }
+    std::vector<std::string> texts;
+    for (const double speed : speeds) {
+        texts.push_back(formatShortest(speed));
+    }
+    return commaSeparated(texts);
+}
+
+LocalizedText linkSettingsText(const Intervention& intervention)
+{
+    LocalizedText all;
+    const auto add = [&all](const LocalizedText& setting) {
+        if (all.text.empty()) {
+            all = setting;
+        } else {
+            all = {GOSSIP_TEXT("%1, %2"), {all, setting}};
+        }
+    };
+    // A loss of a few hundredths of a percent already slows TCP, and must not read as none.
+    const auto percent = [](double share) { return formatSignificant(100.0 * share, 3) + " %"; };
+    if (intervention.latencyMs) {
+        add({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*intervention.latencyMs, 5)}});
+    }
+    if (intervention.jitterMs) {
+        add({GOSSIP_TEXT("jitter %1 ms"), {formatSignificant(*intervention.jitterMs, 5)}});
+    }
+    if (intervention.bandwidthMbps == 0.0) {
+        add({GOSSIP_TEXT("bandwidth unlimited"), {}});
+    } else if (intervention.bandwidthMbps) {
+        add({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*intervention.bandwidthMbps, 7)}});
+    }
+    if (intervention.packetLoss) {
+        add({GOSSIP_TEXT("packet loss %1"), {percent(*intervention.packetLoss)}});
+    }
+    if (intervention.loss) {
+        add({GOSSIP_TEXT("dropped messages %1"), {percent(*intervention.loss)}});
+    }
+    if (intervention.dropouts) {
+        add({GOSSIP_TEXT("dropouts %1"), {percent(*intervention.dropouts)}});
+    }
+    if (intervention.pc) {
+        add({GOSSIP_TEXT("PC: %1"), {translatable(pcLabel(*intervention.pc))}});
+    }
+    return all;
 }
 
 LocalizedText describeIntervention(const Intervention& intervention, Event::Phase phase)

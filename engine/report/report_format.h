@@ -36,6 +36,10 @@ TextArgument classLabel(const std::string& name, bool isBuiltIn);
 
 /// Returns a short label for charts and tables, such as "Down: 2, 5".
 LocalizedText interventionLabel(const Intervention& intervention, const Scenario& scenario);
+/// Formats the worker speeds as "1, 1, 0.25", or as a range if there are many.
+std::string speedsText(const std::vector<double>& speeds);
+/// Lists the values that \p intervention gives to links and PCs, such as "latency 20 ms, packet loss 5 %".
+LocalizedText linkSettingsText(const Intervention& intervention);
 /// Says what happens when \p intervention begins or ends, with its values but without its targets: "Slowed to 1/4 of
 /// …".
 LocalizedText describeIntervention(const Intervention& intervention, Event::Phase phase);

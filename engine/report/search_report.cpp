@@ -7,7 +7,6 @@
 #include "engine/report/comparison_parts.h"
 #include "engine/report/report_format.h"
 #include "engine/scenario/key_labels.h"
-#include "engine/scenario/measured_network.h"
 
 #include <algorithm>
 
@@ -171,7 +170,7 @@ LineFigure searchFigure(const ComparisonResult& result)
     for (const VariantResult& variant : result.variants) {
         named.push_back(&variant);
     }
-    LineFigure figure = rankedValueFigure(result, named, &VariantResult::name);
+    LineFigure figure = rankedValueFigure(result, named);
     figure.x = {.title = {GOSSIP_TEXT("Traffic"), {}}, .isBytes = true, .scale = Axis::Scale::logarithmic};
     if (result.ranksByTime) {
         figure.x.title = {GOSSIP_TEXT("Traffic to %1"), {searchTarget(result)}};
@@ -236,23 +235,14 @@ Table assumptionsTable(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
     Table table{.title = {GOSSIP_TEXT("What this assumes"), {}}, .columns = {}, .rows = {{}}};
-    const auto add = [&](const std::string& key, LocalizedText title, double value) {
+    const auto add = [&](const std::string& key, double value) {
         if (std::ranges::count(result.plan.keys, key) == 0) {
-            table.columns.push_back({.title = std::move(title)});
+            table.columns.push_back({.title = keyLabel(key)});
             table.rows.front().cells.push_back(valueLabel(key, formatSignificant(value, 5)));
         }
     };
-    const auto addAsLabeled = [&add](const std::string& key, double value) { add(key, keyLabel(key), value); };
-    const NetworkSpec& network = scenario.network;
-    addAsLabeled("workers.count", scenario.workers.count);
-    const MeasuredNetwork measured = measuredNetworkOf(scenario);
-    add("network.latency_ms", {GOSSIP_TEXT("Round trip"), {}}, measured.roundTripMs);
-    add("network.packet_loss", {GOSSIP_TEXT("Ping loss"), {}}, measured.pingLoss);
-    addAsLabeled("network.bandwidth_mbps", network.bandwidthMbps);
-    addAsLabeled("workers.step_ms", scenario.workers.stepMs);
-    if (network.loss > 0.0) {
-        addAsLabeled("network.loss", network.loss);
-    }
+    add("workers.count", scenario.workers.count);
+    add("workers.step_ms", scenario.workers.stepMs);
     if (result.modelParameters > 0 && !variesKey(result, "model")) {
         table.columns.push_back({.title = {GOSSIP_TEXT("Model size"), {}}});
         table.rows.front().cells.push_back(verbatim(modelSizeText(result)));

@@ -17,7 +17,7 @@ LineFigure searchFigure(const ComparisonResult& result);
 /// Returns the finalists of the advice with their quality, time and traffic, and then the other variants.
 Table recommendationTable(const ComparisonResult& result);
 
-/// Returns the network and the step time on which the result rests, apart from those that the variants differ in.
+/// Returns the workers, the step time and the model size on which the result rests, unless the variants differ in them.
 Table assumptionsTable(const ComparisonResult& result);
 
 /// Returns the two assumptions that decide most, the size of the model and the step time, as a sentence. It is nullopt

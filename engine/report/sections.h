@@ -19,8 +19,9 @@ namespace gossip::report {
 struct RunReportData {
     std::string folder;
     RunFiles files;
-    Summary summary;                    ///< For a run that has not ended, it covers the records so far.
-    std::vector<FaultSpan> faultSpans;  ///< The faults and the outages of real PCs, as the run's events record them.
+    Summary summary;                      ///< For a run that has not ended, it covers the records so far.
+    std::vector<FaultSpan> faultSpans;    ///< The faults and the outages of real PCs, as the run's events record them.
+    std::vector<FaultSpan> randomFaults;  ///< See LineFigure::randomFaults. They are not among `faultSpans`.
     std::optional<ClusterResult> clusterResult;  ///< Set for a run on several PCs that has a result per site.
 
     [[nodiscard]] const Scenario& scenario() const { return files.scenario; }
@@ -64,6 +65,7 @@ struct LimitationsInput {
     int seeds = 1;
     std::size_t settings = 1;  ///< Number of settings from which the best one was selected.
     bool isSynthetic = false;
+    bool hasFaults = false;  ///< See ComparisonPlan::hasFaults.
 };
 /// Warns against conclusions that the results of a comparison do not support.
 Section limitationsSection(const LimitationsInput& input);

@@ -35,11 +35,26 @@ std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
         const Intervention& intervention = each.intervention;
         const double endS = std::min(each.endedS, run.records.back().metrics.timeS);
         // A changed setting of the protocol is no failure.
-        if (endS > intervention.atS && interventionKindInfo(intervention.kind).target != InterventionTarget::protocol) {
+        const bool isFailure = interventionKindInfo(intervention.kind).target != InterventionTarget::protocol;
+        if (endS > intervention.atS && isFailure && !intervention.isRandom) {
             spans.push_back({interventionLabel(intervention, run.scenario), colorRoleOf(intervention.kind),
                              intervention.atS, endS});
         }
     }
+    return spans;
+}
+
+/// ActiveInterventions forgets the random faults that have ended, so they are taken from the events that begin them.
+std::vector<FaultSpan> randomFaultsOf(const RunFiles& run)
+{
+    std::vector<FaultSpan> spans;
+    for (const Event& event : run.events) {
+        if (event.intervention && event.intervention->isRandom && event.phase == Event::Phase::begins) {
+            const Intervention& fault = *event.intervention;
+            spans.push_back({{}, colorRoleOf(fault.kind), fault.atS, fault.atS + lastingS(fault).value_or(0.0)});
+        }
+    }
+    std::ranges::stable_sort(spans, {}, &FaultSpan::from);
     return spans;
 }
 
@@ -69,7 +84,8 @@ LineFigure accuracyLines(const RunReportData& run)
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
                       .lines = {ownLine},
-                      .faultSpans = run.faultSpans};
+                      .faultSpans = run.faultSpans,
+                      .randomFaults = run.randomFaults};
     if (!averaged.empty() && hasSeveralModels) {
         figure.lines.push_back({{GOSSIP_TEXT("Averaged model"), {}}, ColorRole::running, downsamplePoints(averaged)});
     }
@@ -90,6 +106,7 @@ LineFigure runCurve(const RunReportData& run, CurveMetric metric)
     LineFigure figure =
         curveFigure({.groups = {group}, .isSimulated = run.scenario().clock == Clock::simulated}, metric);
     figure.faultSpans = run.faultSpans;
+    figure.randomFaults = run.randomFaults;
     return figure;
 }
 
@@ -156,10 +173,12 @@ Result<RunReportData> readRun(const std::string& folder)
     GOSSIP_TRY(requireWholeRunFolder(files.scenario, folder));
     Summary summary = files.summary ? *files.summary : summarySoFar(files);
     std::vector<FaultSpan> spans = faultSpansOf(files);
+    std::vector<FaultSpan> randomFaults = randomFaultsOf(files);
     return RunReportData{.folder = folder,
                          .files = std::move(files),
                          .summary = std::move(summary),
                          .faultSpans = std::move(spans),
+                         .randomFaults = std::move(randomFaults),
                          .clusterResult = readClusterResult(folder)};
 }
 

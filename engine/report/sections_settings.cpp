@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
-#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
@@ -46,21 +46,6 @@ bool wasVaried(const ReproductionInfo& reproduction, const std::string& path)
 {
     const auto isOfKey = [&path](const Table::Row& row) { return row.cells.back().str() == path; };
     return std::ranges::any_of(reproduction.variantRows, isOfKey);
-}
-
-/// Formats the worker speeds as "1, 1, 0.25", or as a range if there are many.
-std::string speedsText(const std::vector<double>& speeds)
-{
-    constexpr std::size_t kShown = 16;
-    if (speeds.size() > kShown) {
-        const auto [slowest, fastest] = std::ranges::minmax(speeds);
-        return formatShortest(slowest) + "–" + formatShortest(fastest);
-    }
-    std::vector<std::string> texts;
-    for (const double speed : speeds) {
-        texts.push_back(formatShortest(speed));
-    }
-    return commaSeparated(texts);
 }
 
 /// Adds the protocol's parameters, without those that have no effect or are left at a default choice or a default of 0.
@@ -124,6 +109,9 @@ Table settingsTable(const ReproductionInfo& reproduction)
         addProtocolParameterRows(reproduction, table.rows);
     }
     table.rows.insert(table.rows.end(), reproduction.variantRows.begin(), reproduction.variantRows.end());
+    if (!scenario.sites.empty()) {
+        table.note = {GOSSIP_TEXT("The first page says which sites have another link or PC."), {}};
+    }
     return table;
 }
 
@@ -249,8 +237,8 @@ LocalizedText describeDataLimits(const LimitationsInput& input)
 
 bool ranWithoutFaults(const LimitationsInput& input)
 {
-    if (input.run == nullptr) {
-        return input.scenario.interventions.empty();
+    if (input.hasFaults || input.run == nullptr) {
+        return !input.hasFaults;
     }
     // If a file of the run was damaged, its faults may just be missing from the record.
     return input.run->faultSpans.empty() && input.run->files.readWarnings.empty();
@@ -346,7 +334,7 @@ Section limitationsSection(const LimitationsInput& input)
         add(GOSSIP_TEXT("Faults."),
             {GOSSIP_TEXT("No worker or link failed here. To test fault tolerance, run a scenario with faults."), {}});
     }
-    if (scenario.network.packetLoss > 0.0) {
+    if (worstSiteLinkOf(scenario).packetLoss > 0.0) {
         add(GOSSIP_TEXT("Packet loss."),
             {GOSSIP_TEXT("The links are modeled as TCP with CUBIC, the default of Linux and Windows, and lose single "
                          "packets at random. With BBR or bursts of loss, times differ."),

@@ -8,7 +8,8 @@
 namespace gossip::report {
 
 SettingAxis::SettingAxis(const std::string& key, const std::vector<std::optional<double>>& values)
-    : m_field(describeKey(key))
+    : m_field(describeKey(key)),
+      m_label(keyLabel(key))
 {
     for (const std::optional<double>& value : values) {
         if (!value) {
@@ -31,10 +32,10 @@ double SettingAxis::placeOf(double value) const
 
 Axis SettingAxis::axis() const
 {
-    Axis axis{.title = {m_field.label, {}}};
+    Axis axis{.title = m_label};
     const std::string unit = m_field.isPercent ? "%" : m_field.unit;
     if (!unit.empty()) {
-        axis.title = {"%1 [%2]", {translatable(m_field.label), translatable(unit)}};
+        axis.title = {"%1 [%2]", {m_label, translatable(unit)}};
     }
     if (m_lowest > 0.0 && m_highest >= 10.0 * m_lowest) {
         axis.scale = Axis::Scale::logarithmic;

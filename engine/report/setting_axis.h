@@ -26,6 +26,7 @@ private:
     [[nodiscard]] double placeOf(double value) const;
 
     FieldInfo m_field;
+    LocalizedText m_label;  ///< Unlike that of m_field, it names the site or the protocol that the key is about.
     double m_lowest = HUGE_VAL;
     double m_highest = 0.0;
     double m_highestFinite = 0.0;

@@ -10,18 +10,17 @@ namespace gossip::report {
 
 namespace {
 
-/// Returns the value that ranks \p variant or, if it has missed the target, the time limit.
-std::optional<Estimate> heightInSweep(const ComparisonResult& result, const VariantResult& variant)
+/// Returns the time to the target or, if \p variant has missed or lost that, the time limit.
+std::optional<Estimate> timeInSweep(const ComparisonResult& result, const VariantResult& variant)
 {
     if (!result.qualityOf(variant)) {
         return std::nullopt;
     }
     const double limitS = result.plan.firstScenario.stop.seconds;
-    const std::optional<Estimate> value = result.rankedValueOf(variant);
-    if (!value && limitS > 0.0) {
+    if (!variant.timeToKeptTargetS() && limitS > 0.0) {
         return Estimate{.mean = limitS, .interval = {}};
     }
-    return value;
+    return variant.timeToKeptTargetS();
 }
 
 /// Marks the height at which the variants that miss the target are drawn, if there are any.
@@ -29,10 +28,40 @@ void markMisses(LineFigure& figure, const ComparisonResult& result)
 {
     const double limitS = result.plan.firstScenario.stop.seconds;
     const auto hasMissed = [](const VariantResult& each) { return each.runs > 0 && !each.timeToKeptTargetS(); };
-    if (result.ranksByTime && limitS > 0.0 && std::ranges::any_of(result.variants, hasMissed)) {
+    if (limitS > 0.0 && std::ranges::any_of(result.variants, hasMissed)) {
         figure.targetLine = {{GOSSIP_TEXT("not reached"), {}}, limitS};
         figure.y.maximum = 1.1 * limitS;  // This leaves room for the name.
     }
+}
+
+LineFigure timeOverSweptKey(const ComparisonResult& result)
+{
+    LineFigure figure = figureOverSweptKey(result, std::bind_front(timeInSweep, std::cref(result)));
+    figure.y = {.title = timeTitle(result)};
+    figure.targetLine.reset();
+    markMisses(figure, result);
+    return figure;
+}
+
+LineFigure trafficOverSweptKey(const ComparisonResult& result)
+{
+    LineFigure figure = figureOverSweptKey(result, &VariantResult::bytesSent);
+    figure.y = {.title = markedWithVersion({GOSSIP_TEXT("Data sent"), {}}, result.plan.version), .isBytes = true};
+    figure.targetLine.reset();
+    return figure;
+}
+
+LineFigure measureOverSweptKey(const ComparisonResult& result, SweepMeasure measure)
+{
+    switch (measure) {
+    case SweepMeasure::time:
+        return timeOverSweptKey(result);
+    case SweepMeasure::traffic:
+        return trafficOverSweptKey(result);
+    case SweepMeasure::quality:
+        break;
+    }
+    return figureOverSweptKey(result, [&result](const VariantResult& variant) { return result.qualityOf(variant); });
 }
 
 }  // namespace
@@ -40,11 +69,13 @@ void markMisses(LineFigure& figure, const ComparisonResult& result)
 LineFigure figureOverSweptKey(const ComparisonResult& result, const VariantHeight& heightOf)
 {
     const std::vector<std::vector<std::size_t>> lines = result.lines();
-    std::vector<const VariantResult*> firstOfLines;
+    CurveSet curves = emptyCurveSet(result.plan.firstScenario);
     for (const std::vector<std::size_t>& line : lines) {
-        firstOfLines.push_back(&result.variants[line.front()]);
+        const VariantResult& first = result.variants[line.front()];
+        curves.groups.push_back({first.line, first.variant.protocol, {}});
     }
-    LineFigure figure = rankedValueFigure(result, firstOfLines, &VariantResult::line);
+    LineFigure figure = curveFigure(curves, curveMetricOf(result.quality()));  // Supplies the axis and the line styles.
+
     std::vector<std::optional<double>> values;
     for (const VariantResult& variant : result.variants) {
         values.push_back(result.sweptValueOf(variant));
@@ -61,11 +92,36 @@ LineFigure figureOverSweptKey(const ComparisonResult& result, const VariantHeigh
     return figure;
 }
 
-LineFigure sweepFigure(const ComparisonResult& result)
+std::vector<SweepMeasure> sweepMeasuresOf(const ComparisonResult& result)
 {
-    const auto heightOf = [&result](const VariantResult& variant) { return heightInSweep(result, variant); };
-    LineFigure figure = figureOverSweptKey(result, heightOf);
-    markMisses(figure, result);
+    if (!result.isSweep()) {
+        return {};
+    }
+    if (!result.hasTimeToTarget()) {
+        return {SweepMeasure::quality, SweepMeasure::traffic};
+    }
+    if (result.plan.firstScenario.stop.targetAccuracy > 0.0) {  // Runs that end at the target all end alike.
+        return {SweepMeasure::time, SweepMeasure::traffic};
+    }
+    return {SweepMeasure::time, SweepMeasure::traffic, SweepMeasure::quality};
+}
+
+LocalizedText sweepMeasureName(const ComparisonResult& result, SweepMeasure measure)
+{
+    switch (measure) {
+    case SweepMeasure::time:
+        return {GOSSIP_TEXT("Time"), {}};
+    case SweepMeasure::traffic:
+        return {GOSSIP_TEXT("Traffic"), {}};
+    case SweepMeasure::quality:
+        break;
+    }
+    return measureTitle(result);
+}
+
+LineFigure sweepFigure(const ComparisonResult& result, SweepMeasure measure)
+{
+    LineFigure figure = measureOverSweptKey(result, measure);
     const bool hasIntervals = int(result.plan.seeds.size()) >= kMinSeedsForClaim;
     figure.title = {hasIntervals ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)") : "%1",
                     {figure.y.title}};

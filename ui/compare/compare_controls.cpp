@@ -224,13 +224,17 @@ QWidget* CompareControls::makeSetting()
 {
     m_keys = new ChoiceBox(nullptr);
     m_keys->setAccessibleName(tr("Setting"));
+    m_sites = new ChoiceBox(nullptr);
+    m_sites->setAccessibleName(tr("For"));
     m_values = new QLineEdit;
     m_values->setAccessibleName(tr("Values"));
     m_values->setToolTip(tr("The values to try, separated by commas."));
     m_unit = makeFormLabel({});
     connect(m_keys, &QComboBox::activated, this, &CompareControls::chooseSetting);
+    connect(m_sites, &QComboBox::activated, this,
+            [this] { m_form.site = m_sites->currentData().toString().toStdString(); });
     connect(m_values, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.setting.values = text; });
-    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Setting")), m_keys,
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Setting")), m_keys, m_sites,
                                                    makeFormGroup(QBoxLayout::LeftToRight, {m_values, m_unit})});
 }
 
@@ -278,6 +282,22 @@ void CompareControls::offerSettings(const ScenarioDocument& document)
     m_keys->setCurrentIndex(m_keys->findData(QString::fromStdString(m_form.setting.key)));
 }
 
+void CompareControls::offerSites(const Scenario& scenario)
+{
+    const WorkersSpec& workers = scenario.workers;
+    const bool areNumbered = workers.groups.empty() && workers.names.empty();
+    m_sites->clear();
+    m_sites->addItem(workers.groups.empty() ? tr("All workers") : tr("All sites"), QString());
+    for (const std::string& site : variableSites(scenario)) {
+        const QString name = QString::fromStdString(site);
+        m_sites->addItem(areNumbered ? tr("Worker %1").arg(name) : siteText(site), name);
+    }
+    // A site that the Lab no longer has gives way to all sites.
+    m_sites->setCurrentIndex(std::max(0, m_sites->findData(QString::fromStdString(m_form.site))));
+    m_form.site = m_sites->currentData().toString().toStdString();
+    m_sites->setVisible(isSettingOfSites(m_form.setting.key));
+}
+
 void CompareControls::refresh()
 {
     using Question = CompareForm::Question;
@@ -305,6 +325,7 @@ void CompareControls::refresh()
     m_modelStepTime->setVisible(variesSetting && m_form.setting.key == compare::kModelSizeKey);
     if (variesSetting && isVisible()) {  // Finding the settings would slow down the Lab's sliders.
         offerSettings(document);
+        offerSites(scenario);
     }
     Q_EMIT edited();
 }

@@ -47,6 +47,7 @@ private:
     void addProtocol(const ListedProtocol& protocol);
     void chooseSetting(int index);
     void offerSettings(const ScenarioDocument& document);
+    void offerSites(const Scenario& scenario);
     void showSetting();
     void refresh();
 
@@ -63,6 +64,7 @@ private:
     QWidget* m_setting = nullptr;
     QComboBox* m_keys = nullptr;
     std::vector<VariedSetting> m_offered;  ///< The items of m_keys.
+    QComboBox* m_sites = nullptr;
     QLineEdit* m_values = nullptr;
     QLabel* m_unit = nullptr;
     QWidget* m_modelStepTime = nullptr;

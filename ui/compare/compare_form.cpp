@@ -2,8 +2,11 @@
 #include "ui/compare/compare_form.h"
 
 #include "engine/compare/plan/larger_model.h"
+#include "engine/core/spec/site_conditions.h"
+#include "engine/core/spec/worker_sites.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
+#include "engine/scenario/keys/keys.h"
 #include "ui/common/forms/value_text.h"
 
 #include <QRegularExpression>
@@ -47,8 +50,18 @@ Result<std::vector<double>> readNumberList(const QString& text, const LocalizedT
     return numbers;
 }
 
-Result<VariedKey> readVariedSetting(const VariedSetting& setting)
+/// Returns the key with which \p site has its own value of \p key, such as "sites.C.latency_ms".
+std::string keyAtSite(const std::string& key, const std::string& site)
 {
+    return "sites." + site + key.substr(key.rfind('.'));
+}
+
+Result<VariedKey> readVariedSetting(const CompareForm& form)
+{
+    VariedSetting setting = form.setting;
+    if (!form.site.empty() && isSettingOfSites(setting.key)) {
+        setting.key = keyAtSite(setting.key, form.site);
+    }
     const FieldInfo field = describeKey(setting.key);
     const double scale = typedScaleOf(field);
     GOSSIP_TRY_ASSIGN(const auto numbers, readNumberList(setting.values, keyLabel(setting.key), field.minimum * scale,
@@ -89,8 +102,18 @@ bool canBeVaried(const FieldInfo& field)
 {
     const bool isNumber = field.type == FieldInfo::Type::number || field.type == FieldInfo::Type::integer;
     const auto holdsField = [&field](const char* section) { return field.path.starts_with(section); };
-    const std::array sections = {"network.", "protocol.", "topology.", "workers.", "training.", "dataset.partition."};
+    const std::array sections = {"network.", "pc.",       "protocol.",         "topology.",
+                                 "workers.", "training.", "dataset.partition."};
     return isNumber && !field.isList() && std::ranges::any_of(sections, holdsField);
+}
+
+/// A sweep goes on to the scenario's end if there is one, so that its chart can also show the final quality.
+bool shouldEndAtTarget(const CompareForm& form, const Scenario& lab)
+{
+    const bool hasEnd = lab.stop.seconds > 0.0 || lab.stop.epochs > 0.0 || lab.stop.steps > 0;
+    const bool runsOn = !lab.interventions.empty() ||
+                        (hasEnd && (form.question == CompareForm::Question::whatIf || hasRandomFaults(lab)));
+    return lab.workload == Workload::training && lab.stop.targetAccuracy == 0.0 && !runsOn;
 }
 
 bool listsSetting(const std::vector<VariedSetting>& settings, const std::string& key)
@@ -113,14 +136,35 @@ void addVariableSettings(std::vector<VariedSetting>& settings, const Scenario& s
 
 const std::vector<VariedSetting>& commonVariedSettings()
 {
-    static const std::vector<VariedSetting> settings = {{"network.latency_ms", QStringLiteral("1, 30, 150")},
+    static const std::vector<VariedSetting> settings = {{"network.dropouts", QStringLiteral("0, 10, 25, 50")},
+                                                        {"network.latency_ms", QStringLiteral("1, 30, 150")},
                                                         {"network.packet_loss", QStringLiteral("0, 1, 3")},
                                                         {"network.bandwidth_mbps", QStringLiteral("0.1, 1, 10, 100")},
                                                         {compare::kModelSizeKey, QStringLiteral("10, 100, 1000")},
+                                                        {"pc.busy_share", QStringLiteral("10, 30, 60")},
+                                                        {"pc.off_share", QStringLiteral("5, 20, 50")},
                                                         {"workers.count", QStringLiteral("2, 4, 8")},
                                                         {"protocol.probability", QStringLiteral("2, 10, 50")},
                                                         {"protocol.tau", QStringLiteral("2, 10, 50")}};
     return settings;
+}
+
+bool isSettingOfSites(const std::string& key)
+{
+    const std::optional<scenario::SiteKey> ofSite = scenario::findSiteKey(keyAtSite(key, "any"));
+    return ofSite && ofSite->general->info.path == key;
+}
+
+std::vector<std::string> variableSites(const Scenario& scenario)
+{
+    std::vector<std::string> names;
+    for (const auto& [name, workers] : allSites(scenario.workers)) {
+        // A setting is divided at its points and at its equals sign, so it cannot spell these names.
+        if (!name.starts_with('.') && !name.ends_with('.') && name.find('=') == std::string::npos) {
+            names.push_back(name);
+        }
+    }
+    return names;
 }
 
 std::vector<ListedProtocol> CompareForm::comparedProtocols(const Scenario& scenario) const
@@ -172,14 +216,14 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     }
     addComparedProtocols(form, request);
     if (form.question == Question::whatIf) {
-        GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form.setting));
+        GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form));
         request.vary.push_back(varied);
     }
     Settings settings = {kSimulatedClockSetting};
     if (form.question == Question::whatIf && form.setting.key == compare::kModelSizeKey) {
         GOSSIP_TRY_ASSIGN(const std::string stepTime, modelStepSetting(form.modelStepMs));
         settings.push_back(stepTime);
-    } else if (lab.workload == Workload::training && lab.interventions.empty() && lab.stop.targetAccuracy == 0.0) {
+    } else if (shouldEndAtTarget(form, lab)) {
         // The Lab only times `evaluation.goal`. As `stop.target_accuracy`, the same value also ends each run.
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }

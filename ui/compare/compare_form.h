@@ -21,6 +21,12 @@ struct VariedSetting {
 /// Returns the settings that most people ask about, with values to start from.
 const std::vector<VariedSetting>& commonVariedSettings();
 
+/// Returns true if a single site can have its own value of \p key.
+bool isSettingOfSites(const std::string& key);
+
+/// Returns the names of the sites of \p scenario whose settings can be varied alone.
+std::vector<std::string> variableSites(const Scenario& scenario);
+
 /// A protocol or a rule in the list of the Compare page.
 struct ListedProtocol {
     std::string id;
@@ -41,6 +47,7 @@ struct CompareForm {
     Question question = Question::recommendation;
     std::vector<ListedProtocol> protocols = {{"gosgd"}, {"update-gossip"}, {"local-sgd"}, {"allreduce"}};
     VariedSetting setting = commonVariedSettings().front();
+    std::string site;     ///< The one site whose `setting` is varied, if it can be. Empty for all sites.
     QString modelStepMs;  ///< As the user typed it. It applies if `setting` is the model size.
     int seeds = 10;
 
@@ -58,7 +65,7 @@ struct CompareForm {
 std::vector<VariedSetting> variableSettings(const CompareForm& form, const ScenarioDocument& scenario);
 
 /// Returns the comparison that \p form describes, of \p scenario on the simulated clock. Its runs end at the
-/// target, unless they have faults to survive. An error says which entry to correct.
+/// target, unless they have faults to survive or a setting is varied. An error says which entry to correct.
 Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario);
 
 }  // namespace gossip::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_page.h"
 
+#include "engine/core/spec/site_conditions.h"
 #include "engine/core/text/joined_texts.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/search_report.h"
@@ -19,10 +20,13 @@
 #include "ui/lab/session/run_texts.h"
 
 #include <QBoxLayout>
+#include <QButtonGroup>
 #include <QDir>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QRadioButton>
 
+#include <algorithm>
 #include <cmath>
 #include <utility>
 
@@ -73,6 +77,7 @@ ComparePage::ComparePage(CompareSession& session, LabSession& lab, QWidget* pare
       m_headline(new BlockView(BlockView::Style::plain)),
       m_assumptions(makePlainLabel({}, "muted")),
       m_largerModel(new QPushButton(tr("What if the model were larger?"))),
+      m_measures(new QButtonGroup(this)),
       m_view(new BlockView(BlockView::Style::page))
 {
     m_sidebar->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -135,6 +140,17 @@ QLayout* ComparePage::makeAnswer()
     auto* assumptions = new QHBoxLayout;
     assumptions->addWidget(m_assumptions, 1);
     assumptions->addWidget(m_largerModel, 0, Qt::AlignTop);
+    using report::SweepMeasure;
+    for (const SweepMeasure measure : {SweepMeasure::time, SweepMeasure::traffic, SweepMeasure::quality}) {
+        auto* button = new QRadioButton;
+        button->setToolTip(tr("What the chart shows."));
+        m_measures->addButton(button, int(measure));
+        assumptions->addWidget(button, 0, Qt::AlignBottom);
+    }
+    connect(m_measures, &QButtonGroup::idClicked, this, [this](int measure) {
+        m_session.setSweepMeasure(SweepMeasure(measure));
+        showResult(*m_shown);
+    });
     auto* answer = new QVBoxLayout;
     answer->setSpacing(4);
     answer->addWidget(m_headline);
@@ -215,6 +231,7 @@ bool ComparePage::hasLabMovedOn() const
     const Scenario& present = document->scenario();
     const Scenario& compared = m_shown->plan.scenario.scenario();
     return present.name != compared.name || present.interventions != compared.interventions ||
+           present.sites != compared.sites || gossip::conditionsOf(present) != gossip::conditionsOf(compared) ||
            RunTexts::network(present) != RunTexts::network(compared);
 }
 
@@ -280,12 +297,24 @@ QString ComparePage::conditionsOf(const ComparisonResult& result) const
         namedElsewhere.insert(namedElsewhere.end(), result.plan.keys.begin(), result.plan.keys.end());
         conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
     }
-    if (!scenario.interventions.empty()) {
-        conditions << tr("Faults and changes: %1").arg(scenario.interventions.size());
-    }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());
     return conditions.join(QStringLiteral(" · "));
+}
+
+void ComparePage::offerMeasures(const ComparisonResult& result)
+{
+    const std::vector<report::SweepMeasure> measures = report::sweepMeasuresOf(result);
+    for (QAbstractButton* button : m_measures->buttons()) {
+        const auto measure = report::SweepMeasure(m_measures->id(button));
+        button->setText(engineText(report::sweepMeasureName(result, measure)));
+        button->setVisible(std::ranges::count(measures, measure) > 0);
+    }
+    for (const report::SweepMeasure measure : measures) {
+        if (measure == measures.front() || measure == m_session.sweepMeasure()) {
+            m_measures->button(int(measure))->setChecked(true);
+        }
+    }
 }
 
 void ComparePage::showResult(const ComparisonResult& result)
@@ -310,7 +339,8 @@ void ComparePage::showResult(const ComparisonResult& result)
     m_assumptions->setText(smallPrint.join(u'\n'));
     m_largerModel->setVisible(assumptions.has_value());
 
-    report::Blocks blocks = report::comparisonOverview(result);
+    offerMeasures(result);
+    report::Blocks blocks = report::comparisonOverview(result, m_session.sweepMeasure());
     blocks.erase(blocks.begin());  // That is the headline.
     m_view->setBlocks(std::move(blocks));
 }
@@ -357,6 +387,7 @@ void ComparePage::refresh()
     }
     if (!m_shown) {
         m_largerModel->hide();
+        std::ranges::for_each(m_measures->buttons(), &QWidget::hide);
     }
     refreshBar();
 }

@@ -5,6 +5,7 @@
 
 #include <memory>
 
+class QButtonGroup;
 class QLabel;
 class QProgressBar;
 class QPushButton;
@@ -48,6 +49,7 @@ private:
     [[nodiscard]] bool hasLabMovedOn() const;
     [[nodiscard]] QString activityText() const;
     [[nodiscard]] QString conditionsOf(const ComparisonResult& result) const;
+    void offerMeasures(const ComparisonResult& result);
     void showResult(const ComparisonResult& result);
     void refreshBar();
     void refresh();
@@ -67,6 +69,7 @@ private:
     BlockView* m_headline;
     QLabel* m_assumptions;
     QPushButton* m_largerModel;
+    QButtonGroup* m_measures;  ///< Chooses the chart of a sweep. Its IDs are the values of report::SweepMeasure.
     BlockView* m_view;
     std::shared_ptr<const ComparisonResult> m_shown;
     QString m_shownFolder;

@@ -41,9 +41,12 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder,
 }
 
 Result<void> writeComparisonFile(const ComparisonResult& result, const std::string& folder, const QString& path,
-                                 const std::string& language)
+                                 const std::string& language, std::optional<report::SweepMeasure> measure)
 {
     const std::string suffix = lowercaseExtension(path.toStdString());
+    if (suffix == "csv" && result.isSweep()) {
+        return exportTable(folder, path.toStdString(), comparisonCsv(result));
+    }
     if (suffix == "csv" || suffix == "xlsx") {
         GOSSIP_TRY(exportFolder(folder, path.toStdString()));
         return {};
@@ -55,7 +58,7 @@ Result<void> writeComparisonFile(const ComparisonResult& result, const std::stri
     }
     GOSSIP_TRY_ASSIGN(report::Document document, report::buildReport(folder, datasets::infoOf));
     if (isChart) {  // An image has the report's caption, but only the chart that the page shows.
-        document.blocks = report::comparisonOverview(result);
+        document.blocks = report::comparisonOverview(result, measure);
     }
     return writeReport(document, path.toStdString(), language);
 }
@@ -186,9 +189,9 @@ void CompareSession::exportTo(const QString& path)
     if (!canExport()) {
         return;
     }
-    m_export.start([this, path, shown = m_result, source = m_resultFolder.toStdString(),
+    m_export.start([this, path, shown = m_result, measure = m_sweepMeasure, source = m_resultFolder.toStdString(),
                     language = Language::current().toStdString()]() -> BackgroundJob::Completion {
-        return [this, path, written = writeComparisonFile(*shown, source, path, language)] {
+        return [this, path, written = writeComparisonFile(*shown, source, path, language, measure)] {
             if (written) {
                 Q_EMIT exported(path);
             } else {

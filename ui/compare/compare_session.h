@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/compare/result/comparison_result.h"
+#include "engine/report/sweep_figure.h"
 #include "ui/common/background_job.h"
 #include "ui/compare/compare_form.h"
 #include "ui/compare/comparison_controller.h"
@@ -10,6 +11,7 @@
 #include <QObject>
 
 #include <memory>
+#include <optional>
 
 namespace gossip::ui {
 
@@ -44,8 +46,13 @@ public:
     [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] const QString& folder() const { return m_resultFolder; }  ///< The folder of result().
 
+    /// What the user has chosen for the chart of a sweep, if anything. It holds for later sweeps too.
+    [[nodiscard]] std::optional<report::SweepMeasure> sweepMeasure() const { return m_sweepMeasure; }
+    void setSweepMeasure(report::SweepMeasure measure) { m_sweepMeasure = measure; }
+
     /// Saves result() in the format that the extension of \p path names: the report as .pdf, the chart as .png or .svg,
-    /// or the numbers as .csv or .xlsx. It is queued behind earlier exports. Does nothing unless canExport().
+    /// or the numbers as .csv or .xlsx. A sweep's .csv has one row per variant, and any other one per run. It is queued
+    /// behind earlier exports. Does nothing unless canExport().
     void exportTo(const QString& path);
     [[nodiscard]] bool canExport() const { return m_result && !isActive(); }
     [[nodiscard]] bool isExporting() const { return m_export.isBusy(); }
@@ -65,6 +72,7 @@ private:
     CompareForm m_form;
     ComparisonController m_comparison;
     std::shared_ptr<const ComparisonResult> m_result;
+    std::optional<report::SweepMeasure> m_sweepMeasure;
     QString m_resultFolder;
     QString m_runningFolder;        ///< Empty unless runs are being executed.
     QString m_nextToRead;           ///< A folder that waits for m_reading.

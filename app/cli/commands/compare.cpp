@@ -13,6 +13,7 @@
 #include "engine/compare/plan/setting_notes.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/assumptions.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/search_report.h"
 #include "engine/scenario/command_line.h"
@@ -264,6 +265,7 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     if (const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result)) {
         report::addParagraph(blocks, report::Paragraph::Kind::plain, {*assumptions});
     }
+    report::addParagraph(blocks, report::Paragraph::Kind::plain, report::assumedConditions(result.plan));
     report::addParagraph(blocks, report::Paragraph::Kind::warning, report::variantWarnings(result));
     report::addParagraph(blocks, report::Paragraph::Kind::note, result.notes);
     // The names of variants stay whole, because they can differ anywhere.
@@ -340,6 +342,7 @@ Examples:
   gossiplab-cli compare slow-network --protocols gosgd,easgd,allreduce
   gossiplab-cli compare playground --protocols gosgd,local-sgd --tune
   gossiplab-cli compare uneven-data --vary network.packet_loss=0,0.01 -o loss
+  gossiplab-cli compare three-factories --vary sites.C.dropouts=0,0.2,0.4
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
   gossiplab-cli compare playground --protocols gosgd --rule rules/*.lua
   gossiplab-cli compare slow-network --protocols gosgd,local-sgd \

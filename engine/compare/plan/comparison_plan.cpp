@@ -186,9 +186,8 @@ Result<void> compare::planFirstRound(ComparisonPlan& plan)
 
 bool compare::endsRunsEarly(const ComparisonPlan& plan)
 {
-    const bool hasFaults = !plan.firstScenario.interventions.empty() || std::ranges::count(plan.keys, "faults") > 0;
     const auto hasBudget = [](const Variant& variant) { return variant.trafficBudget > 0.0; };
-    return plan.searches && !hasFaults && std::ranges::none_of(plan.variants, hasBudget);
+    return plan.searches && !plan.hasFaults && std::ranges::none_of(plan.variants, hasBudget);
 }
 
 const ParameterInfo* compare::couplingParameter(const std::string& protocol)

@@ -96,6 +96,7 @@ struct ComparisonPlan {
     /// True if a variant has `network.model_mb`. Nothing is then trained or ranked, each variant runs for as long as
     /// its exchanges need, and the result is its VariantResult::pace.
     bool hasLargerModel = false;
+    bool hasFaults = false;  ///< True if any variant has scheduled or random faults.
 
     [[nodiscard]] bool hasProtocol(const std::string& id) const { return std::ranges::count(protocols, id) > 0; }
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/plan/competition.h"
+#include "engine/core/json/json_document.h"
 
 #include <algorithm>
 #include <map>
@@ -10,12 +11,18 @@ namespace gossip::compare {
 
 namespace {
 
+/// Returns true for a key about the links or the PCs, which protocols have to put up with.
+bool isNetworkKey(const std::string& key)
+{
+    return key.starts_with("network.") || isWithin(key, "sites") || isWithin(key, "pc");
+}
+
 /// Returns the network settings of \p variant by the index of their key, as far as they are not the scenario's.
 std::map<std::size_t, std::string> networkOf(const ComparisonPlan& plan, const Variant& variant)
 {
     std::map<std::size_t, std::string> settings;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (plan.keys[i].starts_with("network.") && !variant.values[i].empty()) {
+        if (isNetworkKey(plan.keys[i]) && !variant.values[i].empty()) {
             settings[i] = variant.values[i];
         }
     }

@@ -5,12 +5,14 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/variant_names.h"
 #include "engine/compare/plan/varied_keys.h"
+#include "engine/compare/result/sweep.h"
 #include "engine/core/json/simple_values.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/scenario/key_labels.h"
+#include "engine/scenario/keys/keys.h"
 #include "engine/scenario/parser.h"
 
 #include <algorithm>
@@ -138,7 +140,7 @@ std::vector<std::string> variedAndTunedKeys(const ComparisonPlan& plan)
 {
     std::vector<std::string> keys;
     for (const std::string& key : plan.keys) {
-        keys.push_back(describeKey(key).path);
+        keys.push_back(scenario::findSiteKey(key) ? key : describeKey(key).path);
     }
     if (!plan.searches) {
         return keys;
@@ -233,9 +235,9 @@ Result<void> completePlan(PlanDraft& draft)
     }
     makeVariantNamesUnique(plan);
     GOSSIP_TRY(draft.notes.read(draft.file.value("notes", Json::object()), "notes"));
-    plan.notes = draft.notes.sentences(plan.protocols);
+    plan.notes = draft.notes.sentences(plan.protocols, plan.searches ? "" : sweptKeyOf(plan).value_or(""));
     GOSSIP_TRY(countDefectsForSearch(draft));
-    GOSSIP_TRY(writeSpecification(draft, !plan.notes.empty()));
+    GOSSIP_TRY(writeSpecification(draft, !draft.notes.sentences(plan.protocols).empty()));
     // These notes follow from the variants whenever the plan is read, so they are not stored.
     addDifferenceNotes(plan, scenarios);
     return planFirstRound(plan);

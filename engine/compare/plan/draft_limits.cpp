@@ -4,6 +4,7 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/core/json/simple_values.h"
+#include "engine/core/spec/site_conditions.h"
 #include "engine/scenario/keys/keys.h"
 
 #include <algorithm>
@@ -15,17 +16,24 @@ namespace gossip::compare {
 
 namespace {
 
-bool hasFaults(const PlanDraft& draft)
+/// Sets ComparisonPlan::hasFaults.
+Result<void> findFaults(PlanDraft& draft)
 {
-    const auto setsFaults = [](const VariantDraft& variant) { return variant.settings.contains("faults"); };
-    return !draft.common().interventions.empty() || std::ranges::any_of(draft.variants, setsFaults);
+    for (const VariantDraft& variant : draft.variants) {
+        GOSSIP_TRY_ASSIGN(const Scenario own, variantScenario(draft.plan.scenario, variant.settings));
+        if (variant.settings.contains("faults") || !own.interventions.empty() || hasRandomFaults(own)) {
+            draft.plan.hasFaults = true;
+            break;
+        }
+    }
+    return {};
 }
 
 /// Returns what endsRunsEarly() will return for the plan.
 bool willEndRunsEarly(const PlanDraft& draft)
 {
     const bool hasBudgets = !draft.file.value("match_traffic", Json::array()).empty();
-    return draft.plan.searches && !hasFaults(draft) && !hasBudgets;
+    return draft.plan.searches && !draft.plan.hasFaults && !hasBudgets;
 }
 
 /// Lets the target end the runs of a search, unless what happens after it counts too.
@@ -43,7 +51,7 @@ Result<void> runThroughFaults(PlanDraft& draft)
 {
     const StopSpec& stop = draft.common().stop;
     const bool hasOtherEnd = stop.seconds > 0.0 || stop.epochs > 0.0 || stop.steps > 0;
-    if (draft.isStoredPlan() || !hasFaults(draft) || !hasOtherEnd || stop.targetAccuracy == 0.0) {
+    if (draft.isStoredPlan() || !draft.plan.hasFaults || !hasOtherEnd || stop.targetAccuracy == 0.0) {
         return {};
     }
     return draft.changeCommon({"evaluation.goal=" + Json(stop.targetAccuracy).dump(), "stop.target_accuracy=0"});
@@ -174,6 +182,7 @@ Result<void> matchTraffic(PlanDraft& draft)
 
 Result<void> settleLimits(PlanDraft& draft)
 {
+    GOSSIP_TRY(findFaults(draft));
     GOSSIP_TRY(endSearchAtTarget(draft));
     GOSSIP_TRY(runThroughFaults(draft));
     GOSSIP_TRY(equalizeTime(draft));

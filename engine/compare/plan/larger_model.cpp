@@ -6,6 +6,8 @@
 
 #include "engine/compare/plan/plan_draft.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/core/spec/site_conditions.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/link_traffic.h"
 #include "engine/exchange/network/tcp_connection.h"
 #include "engine/exchange/network/transfer_time.h"
@@ -80,7 +82,20 @@ double exchangeCycleS(const Scenario& scenario, const ExchangeDemand& demand)
     if (bytes <= 0.0 || scenario.network.losesEverything()) {
         return computingS;
     }
-    return computingS + transferS(scenario.network, bytes);
+    // A site that is cut off sets no pace for the others.
+    NetworkSpec slowest = worstSiteLinkOf(scenario);
+    if (slowest.losesEverything()) {
+        slowest.packetLoss = scenario.network.packetLoss;
+    }
+    return computingS + transferS(slowest, bytes);
+}
+
+/// Returns the mean length of the longest kind of random fault in \p scenario, or 0 if it has none.
+double longestRandomFaultS(const Scenario& scenario)
+{
+    return std::max({hasRandomDropouts(scenario) ? scenario.network.dropoutS : 0.0,
+                     hasPcOfKind(scenario, PcKind::busy) ? scenario.pc.busyS : 0.0,
+                     hasPcOfKind(scenario, PcKind::switchedOff) ? scenario.pc.offS : 0.0});
 }
 
 /// Limits the run of \p variant, whose scenario is \p own, to about a hundred exchanges. The exchange that the end cuts
@@ -95,7 +110,9 @@ void limitRun(VariantDraft& variant, const Scenario& own)
     constexpr double kOverheadValuesPerStep = 16.0;
     const ExchangeDemand demand = exchangeDemandOf(own);
     const double cycleS = exchangeCycleS(own, demand);
-    const double seconds = std::min(kExchanges * cycleS, largestValueOf("stop.seconds"));
+    // One random fault more or less must not weigh more than that exchange.
+    const double wantedS = kExchanges * std::max(cycleS, longestRandomFaultS(own));
+    const double seconds = std::min(wantedS, largestValueOf("stop.seconds"));
     const double valuesPerStep = own.dimension + kOverheadValuesPerStep;
     const double wantedSteps = kMinExchanges * own.workers.count * cycleS / demand.stepS;
     const double steps = std::clamp(wantedSteps, kCheapValues / valuesPerStep, kMaxValues / valuesPerStep);

@@ -11,6 +11,7 @@
 #include "engine/scenario/parser.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 namespace gossip::compare {
@@ -38,10 +39,12 @@ void addToValueGroup(std::vector<ValueGroup>& groups, const std::string& json, c
     }
 }
 
-/// Returns true if \p intervention gives all workers a new value of \p key.
+/// Returns true if \p intervention gives \p key a new value, for all the workers to which the key applies.
 bool setsKey(const Intervention& intervention, const std::string& key)
 {
-    if (!isSetting(intervention) || !intervention.workers.empty()) {
+    const std::optional<scenario::SiteKey> ofSite = scenario::findSiteKey(key);
+    const std::string site = ofSite ? ofSite->site : std::string();
+    if (!isSetting(intervention) || !intervention.workers.empty() || intervention.site != site) {
         return false;
     }
     const std::map<std::string, bool> isSet{
@@ -50,8 +53,11 @@ bool setsKey(const Intervention& intervention, const std::string& key)
         {"network.jitter_ms", intervention.jitterMs.has_value()},
         {"network.bandwidth_mbps", intervention.bandwidthMbps.has_value()},
         {"network.packet_loss", intervention.packetLoss.has_value()},
-        {"network.loss", intervention.loss.has_value()}};
-    return isSet.contains(key) && isSet.at(key);
+        {"network.loss", intervention.loss.has_value()},
+        {"network.dropouts", intervention.dropouts.has_value()},
+        {"pc.kind", intervention.pc.has_value()}};
+    const auto found = isSet.find(ofSite ? ofSite->general->info.path : key);
+    return found != isSet.end() && found->second;
 }
 
 /// Returns the protocols of those \p variants on which the setting \p path has an effect.
@@ -211,7 +217,8 @@ std::vector<std::string> SettingNotes::keysOf(const std::string& kind, const std
     return {keys.begin(), keys.end()};
 }
 
-std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string>& protocols) const
+std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string>& protocols,
+                                                   const std::string& sweptKey) const
 {
     std::vector<LocalizedText> all;
     for (const auto& [kind, text] :
@@ -219,7 +226,10 @@ std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string
           std::pair(kUnusedByProtocol, kUnusedSettingsNote),
           std::pair(kUnusedByVariant, GOSSIP_TEXT("Some variants of %1 do not use: %2."))}) {
         for (const std::string& id : protocols) {
-            const std::vector<std::string> keys = keysOf(kind, id);
+            std::vector<std::string> keys = keysOf(kind, id);
+            if (std::string_view(kind) == kUnusedByProtocol) {
+                std::erase(keys, sweptKey);
+            }
             if (!keys.empty()) {
                 all.push_back({text, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
             }

@@ -52,7 +52,9 @@ public:
     Result<void> read(const Json& json, const std::string& path);
     [[nodiscard]] Json json() const { return m_keys; }
     /// Returns one sentence for each kind of note on each of \p protocols.
-    [[nodiscard]] std::vector<LocalizedText> sentences(const std::vector<std::string>& protocols) const;
+    /// \param sweptKey  A protocol that ignores it gets no note, because the chart shows it as a level line.
+    [[nodiscard]] std::vector<LocalizedText> sentences(const std::vector<std::string>& protocols,
+                                                       const std::string& sweptKey = {}) const;
 
 private:
     /// Returns the keys in the note of one \p kind on \p protocol, which may be none.

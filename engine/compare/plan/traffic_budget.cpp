@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the exchange rate at which a protocol sends a given amount of data.
 #include "engine/compare/plan/planning.h"
+#include "engine/core/spec/site_conditions.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -23,7 +25,7 @@ struct SilentListener : GroupListener {
 };
 
 /// Returns a cheap stand-in for \p pilot, whose model has \p parameters values. It has no data and a tiny model, whose
-/// messages are charged at their real size. A long run is cut short.
+/// messages are charged at their real size. A long run is cut short, unless its start would miss the random faults.
 Scenario pilotScenario(Scenario pilot, std::size_t parameters)
 {
     constexpr double kMaxStepsPerWorker = 2000.0;
@@ -34,7 +36,8 @@ Scenario pilotScenario(Scenario pilot, std::size_t parameters)
     pilot.workload = Workload::randomWalk;
     pilot.dimension = kPilotDimension;
     pilot.clock = Clock::simulated;
-    pilot.stop = {.seconds = std::min(limitS, kMaxStepsPerWorker * 1e-3 * pilot.workers.stepMs)};
+    const double enoughS = hasRandomFaults(pilot) ? limitS : kMaxStepsPerWorker * 1e-3 * pilot.workers.stepMs;
+    pilot.stop = {.seconds = std::min(limitS, enoughS)};
     pilot.network.modelMb = 1e-6 * chargedModelBytes(pilot.network, double(sizeof(float) * parameters));
     if (bytes > 0.0) {
         // A sparse update of so few values cannot have the real density.
@@ -72,10 +75,34 @@ bool hasTimedSteps(const Scenario& scenario)
     return scenario.stop.seconds > 0.0 && scenario.workers.stepMs > 0.0;
 }
 
+/// Returns the network of \p scenario with the packet loss whose retransmissions equal the mean over all links in use.
+NetworkSpec meanLinkOf(const Scenario& scenario)
+{
+    NetworkSpec mean = scenario.network;
+    if (scenario.sites.empty()) {
+        return mean;
+    }
+    const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
+    const ActiveInterventions links(scenario, hasServer);
+    double count = 0.0;
+    double attempts = 0.0;
+    for (int from = hasServer ? scenario.workers.count : 0; from < links.replicaCount(); ++from) {
+        for (int to = 0; to < from; ++to) {
+            if (const NetworkSpec link = links.link(from, to); !link.losesEverything()) {
+                count += 1.0;
+                attempts += 1.0 / (1.0 - link.packetLoss);
+            }
+        }
+    }
+    mean.packetLoss = count > 0.0 ? 1.0 - count / attempts : 1.0;
+    return mean;
+}
+
 /// Searches by geometric bisection for the exchange rate whose expected traffic meets a budget. The rate is either a
 /// fraction, with which the traffic rises, or a period in steps, with which it falls.
 struct RateSearch {
     Scenario scenario;
+    NetworkSpec meanLink;
     const ParameterInfo& rate;
     std::size_t parameters = 0;   ///< The size of the model.
     double stepLimit = 0.0;       ///< See compare::stepLimit().
@@ -141,7 +168,7 @@ struct RateSearch {
         const double firstAttemptShare = retransmits ? 1.0 - scenario.network.loss : 1.0;
         const Scenario candidate = scenarioAt(value);
         const double steps = stepsTaken(candidate);
-        const double messageBytes = steps * expectedTraffic(candidate, parameters).trafficBytes(scenario.network);
+        const double messageBytes = steps * expectedTraffic(candidate, parameters).trafficBytes(meanLink);
         return messageBytes - firstAttemptShare * budget;
     }
 
@@ -213,6 +240,7 @@ Result<double> compare::rateForTraffic(Scenario scenario, const DatasetPtr& data
                                  "known; set stop.steps or stop.epochs"));
     }
     const RateSearch search{.scenario = scenario,
+                            .meanLink = meanLinkOf(scenario),
                             .rate = *exchangeRateParameter(scenario.protocol.id),
                             .parameters = std::size_t(*model) / sizeof(float),
                             .stepLimit = limit,

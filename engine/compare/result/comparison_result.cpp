@@ -7,6 +7,7 @@
 #include "engine/compare/result/pace.h"
 #include "engine/compare/result/recommendation.h"
 #include "engine/compare/result/sweep.h"
+#include "engine/compare/result/sweep_verdict.h"
 #include "engine/compare/result/variant_result.h"
 #include "engine/compare/result/verdict.h"
 #include "engine/compare/search/search.h"
@@ -138,13 +139,15 @@ LocalizedText verdictCondition(const ComparisonResult& result)
     return condition;
 }
 
+/// A target that the untrained model meets says nothing about speed.
+bool takesTime(const VariantResult& variant)
+{
+    return variant.timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
+}
+
 /// See ComparisonResult::ranksByTime. While a search goes on, any of its settings counts.
 bool isRankedByTime(const ComparisonResult& result)
 {
-    // A target that the untrained model meets says nothing about speed.
-    const auto takesTime = [](const VariantResult& variant) {
-        return variant.timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
-    };
     if (std::ranges::any_of(result.tuning, &TuningResult::keepsTarget)) {
         return true;
     }
@@ -179,8 +182,8 @@ void decide(ComparisonResult& result, const ComparisonOutcome& outcome, const st
     if (!condition.text.empty()) {
         result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, result.verdict}};
     }
-    if (!result.plan.searches) {
-        compare::adviseOnBandwidth(result);
+    if (result.isSweep() && compare::shareTestSet(result, evidence)) {
+        compare::addSweepVerdict(result, evidence);
     }
 }
 
@@ -230,6 +233,11 @@ std::vector<LocalizedText> ComparisonResult::headline() const
     std::vector<LocalizedText> sentences = {verdict};
     sentences.insert(sentences.end(), explanation.begin(), explanation.end());
     return sentences;
+}
+
+bool ComparisonResult::hasTimeToTarget() const
+{
+    return std::ranges::any_of(variants, takesTime);
 }
 
 bool ComparisonResult::matchesTraffic() const

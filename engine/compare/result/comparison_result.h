@@ -133,6 +133,10 @@ struct ComparisonResult {
     /// Returns the value of `sweptKey`, which must be set, or nullopt if \p variant has no use for that key. An
     /// unlimited bandwidth is infinite.
     [[nodiscard]] std::optional<double> sweptValueOf(const VariantResult& variant) const;
+    /// Returns true if the result answers what happens when `sweptKey` changes, and names no winner in its verdict.
+    [[nodiscard]] bool isSweep() const { return sweptKey && !plan.searches && !plan.hasLargerModel; }
+    /// Returns true if any variant took time to reach the target and kept it, whether or not it competes.
+    [[nodiscard]] bool hasTimeToTarget() const;
     /// Returns the indices of the variants, grouped by VariantResult::line.
     [[nodiscard]] std::vector<std::vector<std::size_t>> lines() const;
     /// Returns true if \p finalist is the best one of its variant.

@@ -5,6 +5,7 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/result/sweep.h"
 #include "engine/core/text/format.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/key_labels.h"
@@ -46,7 +47,7 @@ LocalizedText waitingText(const VariantResult& variant)
 /// Latency and packet loss limit a connection whatever its link, so the bandwidth that \p variant needs may not help.
 void addConnectionLimitNote(ComparisonResult& result, const VariantResult& variant)
 {
-    NetworkSpec unlimited = trialScenario(result.plan, variant.firstRun)->network;
+    NetworkSpec unlimited = worstSiteLinkOf(*trialScenario(result.plan, variant.firstRun));
     unlimited.bandwidthMbps = 0.0;
     if (!variant.pace.neededMbps || unlimited.losesEverything()) {
         return;

@@ -3,8 +3,7 @@
 
 #include "engine/compare/plan/larger_model.h"
 #include "engine/core/json/json_document.h"
-#include "engine/core/text/format.h"
-#include "engine/core/text/joined_texts.h"
+#include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
@@ -14,29 +13,6 @@
 namespace gossip {
 
 namespace {
-
-constexpr const char* kBandwidthKey = "network.bandwidth_mbps";
-constexpr double kAcceptedDelay = 0.1;
-
-/// Returns the variant of a line that has the lowest bandwidth and is still about as fast as the fastest, or null if
-/// none reaches the target in all its runs.
-const VariantResult* leastBandwidthOf(const ComparisonResult& result, const std::vector<std::size_t>& line)
-{
-    std::vector<const VariantResult*> reaching;
-    for (const std::size_t index : line) {
-        const VariantResult& variant = result.variants[index];
-        if (variant.timeToKeptTargetS() && variant.reached == variant.runs && result.sweptValueOf(variant)) {
-            reaching.push_back(&variant);
-        }
-    }
-    if (reaching.empty()) {
-        return nullptr;
-    }
-    const auto timeOf = [](const VariantResult* variant) { return variant->timeToTargetS->mean; };
-    const double limitS = (1.0 + kAcceptedDelay) * timeOf(std::ranges::min(reaching, {}, timeOf));
-    std::erase_if(reaching, [&](const VariantResult* variant) { return timeOf(variant) > limitS; });
-    return std::ranges::min(reaching, {}, [&](const VariantResult* variant) { return *result.sweptValueOf(*variant); });
-}
 
 /// A value that merely goes with a protocol or a name, such as the text of a rule, is not varied.
 bool isVariedWithinALine(const ComparisonPlan& plan, std::size_t key)
@@ -95,6 +71,17 @@ LocalizedText compare::sweptValueLabel(const ComparisonResult& result, const Var
     return valueLabel(*result.sweptKey, sweptJsonOf(result, variant));
 }
 
+bool compare::sweepsBandwidth(const ComparisonResult& result)
+{
+    return describeKey(*result.sweptKey).path == "network.bandwidth_mbps";
+}
+
+bool compare::ignoresSweptKey(const ComparisonResult& result, const VariantResult& variant)
+{
+    return !result.sweptValueOf(variant) ||
+           !hasEffect(*trialScenario(result.plan, variant.firstRun), describeKey(*result.sweptKey).path);
+}
+
 std::optional<double> ComparisonResult::sweptValueOf(const VariantResult& variant) const
 {
     const std::string json = sweptJsonOf(*this, variant);
@@ -102,7 +89,7 @@ std::optional<double> ComparisonResult::sweptValueOf(const VariantResult& varian
         return std::nullopt;
     }
     const auto value = Json::parse(json).get<double>();
-    const bool isUnlimited = sweptKey == kBandwidthKey && value == 0.0;
+    const bool isUnlimited = value == 0.0 && compare::sweepsBandwidth(*this);
     return isUnlimited ? HUGE_VAL : value;
 }
 
@@ -120,26 +107,6 @@ std::vector<std::vector<std::size_t>> ComparisonResult::lines() const
         all[place].push_back(i);
     }
     return all;
-}
-
-void compare::adviseOnBandwidth(ComparisonResult& result)
-{
-    if (result.sweptKey != kBandwidthKey || !result.ranksByTime) {
-        return;
-    }
-    std::vector<LocalizedText> needs;
-    for (const std::vector<std::size_t>& line : result.lines()) {
-        if (const VariantResult* least = leastBandwidthOf(result, line)) {
-            needs.push_back({GOSSIP_TEXT("%1 for %2"), {sweptValueLabel(result, *least), least->line}});
-        }
-    }
-    if (needs.empty()) {
-        return;
-    }
-    result.verdict = {GOSSIP_TEXT("Bandwidth that is enough: %1."), {joinedTexts(GOSSIP_TEXT("%1; %2"), needs)}};
-    const LocalizedText explanation{GOSSIP_TEXT("That is the lowest of those tried that costs at most %1 more time."),
-                                    {formatCompactPercent(kAcceptedDelay)}};
-    result.explanation = {explanation};
 }
 
 }  // namespace gossip

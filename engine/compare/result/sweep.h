@@ -15,7 +15,10 @@ std::optional<std::string> sweptKeyOf(const ComparisonPlan& plan);
 /// Returns the value of ComparisonResult::sweptKey with its unit. \p variant must have one.
 LocalizedText sweptValueLabel(const ComparisonResult& result, const VariantResult& variant);
 
-/// If \p result sweeps the bandwidth and the target is reached, replaces its verdict by how much each protocol needs.
-void adviseOnBandwidth(ComparisonResult& result);
+/// Returns true if ComparisonResult::sweptKey is the bandwidth of all sites or of one.
+bool sweepsBandwidth(const ComparisonResult& result);
+
+/// Returns true if ComparisonResult::sweptKey cannot change the runs of \p variant, which is then only a reference.
+bool ignoresSweptKey(const ComparisonResult& result, const VariantResult& variant);
 
 }  // namespace gossip::compare

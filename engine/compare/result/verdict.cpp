@@ -233,15 +233,22 @@ private:
 
 }  // namespace
 
-Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other)
+Difference leadInTime(const VariantEvidence& first, const VariantEvidence& other)
 {
-    if (result.ranksByTime) {
-        return logTimeRatio(other, first);
-    }
+    return logTimeRatio(other, first);
+}
+
+Difference leadInQuality(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other)
+{
     if (result.quality() == Quality::score) {
         return differenceOverSeeds(first.scores, other.scores, first.testLabels);
     }
     return pairedDifference(other.distances, first.distances);
+}
+
+Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other)
+{
+    return result.ranksByTime ? leadInTime(first, other) : leadInQuality(result, first, other);
 }
 
 LocalizedText qualityName(const ComparisonResult& result)

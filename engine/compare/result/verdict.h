@@ -25,6 +25,12 @@ struct Verdict {
     bool hasWinner = false;
 };
 
+/// Returns by how much the variant with the evidence \p first reaches the target sooner, as the logarithm of a ratio.
+Difference leadInTime(const VariantEvidence& first, const VariantEvidence& other);
+
+/// Returns by how much the variant with the evidence \p first has the better quality.
+Difference leadInQuality(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other);
+
 /// Returns by how much the variant with the evidence \p first is better than that with \p other, in what ranks them.
 Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other);
 

@@ -2,6 +2,7 @@
 #include "engine/compare/search/standings.h"
 
 #include "engine/compare/trial_metrics.h"
+#include "engine/exchange/interventions/active_interventions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/ranking.h"
 
@@ -173,8 +174,8 @@ bool isChoiceImmaterial(const Standings& standings, std::size_t present, const S
     const auto [fastest, slowest] = std::ranges::minmax(scores, {}, &SettingScore::timeS);
     const bool areEquallyFast = slowest.timeS <= std::max(kTieFactor * fastest.timeS, fastest.timeS + kImmaterialS);
     const double savedBytes = scores[present].bytes - std::ranges::min(scores, {}, &SettingScore::bytes).bytes;
-    const double linkBytesPerS = scenario.network.bandwidthMbps * 1e6 / 8.0;
-    const bool isUnlimited = scenario.network.bandwidthMbps == 0.0;
+    const double linkBytesPerS = worstSiteLinkOf(scenario).bandwidthMbps * 1e6 / 8.0;
+    const bool isUnlimited = linkBytesPerS == 0.0;
     return areEquallyFast && (isUnlimited || savedBytes <= kImmaterialS * linkBytesPerS);
 }
 

@@ -119,14 +119,19 @@ std::string listExportExtensions()
     return commaSeparated(extensions);
 }
 
-/// Returns true if \p path is an existing table or model directly in \p folder.
-bool isResultFileOf(const std::string& folder, const std::string& path, const ExportFormat& format)
+/// Fails if \p path is an existing table or model directly in \p folder.
+Result<void> checkKeepsResults(const std::string& folder, const std::string& path)
 {
     std::error_code ignored;
     const std::filesystem::path target = std::filesystem::weakly_canonical(path, ignored);
-    const bool isResultType = format.extension == ".csv" || format.extension == ".onnx";
-    return isResultType && std::filesystem::exists(target, ignored) &&
-           std::filesystem::equivalent(target.parent_path(), folder, ignored);
+    const std::string extension = lowercaseExtension(path);
+    const bool isResultType = extension == "csv" || extension == "onnx";
+    if (isResultType && std::filesystem::exists(target, ignored) &&
+        std::filesystem::equivalent(target.parent_path(), folder, ignored)) {
+        return error(GOSSIP_TEXT("%1 belongs to the results that are being exported. Choose another name or folder."),
+                     {path});
+    }
+    return {};
 }
 
 /// Fails if the run in \p folder has ended without the kind of model that \p model asks for.
@@ -243,14 +248,20 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
         return error(GOSSIP_TEXT("%1: the file extension selects the format; use one of %2"),
                      {path, listExportExtensions()});
     }
-    if (isResultFileOf(folder, path, format->info)) {
-        return error(GOSSIP_TEXT("%1 belongs to the results that are being exported. Choose another name or folder."),
-                     {path});
-    }
+    GOSSIP_TRY(checkKeepsResults(folder, path));
     if (format->write != nullptr) {
         return format->write(folder, path, study);
     }
     return exportSavedModel(folder, path, model, options);
+}
+
+Result<void> exportTable(const std::string& folder, const std::string& path, std::string table)
+{
+    GOSSIP_TRY(checkKeepsSources(path, folder));
+    GOSSIP_TRY(checkKeepsResults(folder, path));
+    platform::FileSet files;
+    GOSSIP_TRY(writeTableCopy(std::move(table), path, files));
+    return files.commit();
 }
 
 Result<void> checkKeepsSources(const std::string& output, const std::string& folder)

@@ -54,4 +54,8 @@ std::string modelFileIn(const std::string& folder, ModelChoice model);
 /// Fails if \p output would replace the data or the results of the run, comparison or study in \p folder.
 Result<void> checkKeepsSources(const std::string& output, const std::string& folder);
 
+/// Writes the CSV text \p table, which is about the results in \p folder, to \p path. Like exportFolder(), it never
+/// replaces those results or their sources.
+Result<void> exportTable(const std::string& folder, const std::string& path, std::string table);
+
 }  // namespace gossip

@@ -7,6 +7,7 @@
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/report/export/study_sheets.h"
 #include "engine/report/export/workbook_file.h"
+#include "engine/report/report.h"
 #include "engine/report/sites_result.h"
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_files.h"
@@ -229,8 +230,9 @@ void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const Sheet
     worksheet_insert_chart_opt(page, lxw_row_t(kFirstRow + position * kRowsEach), 0, chart, &size);
 }
 
-/// Writes a sheet with the scenario's scalar keys for readers. The complete scenario is in the workbook's properties.
-void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* heading)
+/// Writes a sheet with the scenario's scalar keys for readers, and then the conditions of the result in \p folder. The
+/// complete scenario is in the workbook's properties.
+void writeSettings(lxw_workbook* book, const Scenario& scenario, const fs::path& folder, lxw_format* heading)
 {
     constexpr double kWidth = 32.0;
     lxw_worksheet* sheet = workbook_add_worksheet(book, "settings");
@@ -251,6 +253,12 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
     }
     for (const auto& [name, value] : scenario.protocol.parameters) {
         add("protocol." + name, value);
+    }
+    // The tables of a damaged folder are still worth exporting.
+    if (const Result<std::vector<LocalizedText>> conditions = report::readAssumedConditions(folder.string())) {
+        for (const LocalizedText& sentence : *conditions) {
+            add("conditions", sentence.str());
+        }
     }
 }
 
@@ -309,7 +317,7 @@ std::vector<LocalizedText> addSheets(lxw_workbook* book, const std::vector<fs::p
         }
     }
     if (scenario != nullptr) {
-        writeSettings(book, *scenario, heading);
+        writeSettings(book, *scenario, tables.front().parent_path(), heading);
     }
     if (isRun && scenario != nullptr && scenario->protocol.id == kRuleId) {
         writeRule(book, scriptOf(scenario->protocol));
