@@ -163,8 +163,9 @@ void TestFairComparison::theFastestVariantLeadsInWhateverOrderTheyAreListed()
 
 void TestFairComparison::protocolsMeetOnTheLastNetworkThatHasResults()
 {
-    const ComparisonPlan plan = planOf(
-        smallComparison(R"("seeds": [0], "protocols": ["gosgd", "d-psgd"], "vary": {"network.loss": [0, 0.3]})"));
+    // With one varied number, this would be a sweep, whose verdict is about that number.
+    const ComparisonPlan plan = planOf(smallComparison(R"("seeds": [0], "protocols": ["gosgd", "d-psgd"], "variants": [
+        {"set": {"network.loss": 0, "network.latency_ms": 0}}, {"set": {"network.loss": 0.3, "network.latency_ms": 5}}])"));
     const auto verdictIf = [&plan](double lossyS) {
         std::vector<std::vector<double>> times;
         for (const auto& variant : plan.variants) {
@@ -174,9 +175,9 @@ void TestFairComparison::protocolsMeetOnTheLastNetworkThatHasResults()
         return verdictOfPlan(plan, times);
     };
     QCOMPARE(verdictIf(3.0),
-             "Dropped messages 30 % — A winner needs at least three seeds: the time to 50 % is 3.0 s for "
+             "Dropped messages 30 %, Latency 5 ms — A winner needs at least three seeds: the time to 50 % is 3.0 s for "
              "GoSGD and 6.0 s for D-PSGD.");
-    QVERIFY2(verdictIf(-1.0).startsWith("Dropped messages 0 % — "), qPrintable(verdictIf(-1.0)));
+    QVERIFY2(verdictIf(-1.0).startsWith("Dropped messages 0 %, Latency 0 ms — "), qPrintable(verdictIf(-1.0)));
 }
 
 void TestFairComparison::allVariantsGetTheSameTime()

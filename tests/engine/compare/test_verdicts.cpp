@@ -38,15 +38,19 @@ Result<DatasetPtr> load(const Scenario& scenario)
     return scenario.workload == Workload::training ? datasets::loadForTraining(scenario) : DatasetPtr();
 }
 
-ComparisonResult compared(const ComparisonRequest& request)
+ComparisonResult resultOf(const Result<ComparisonPlan>& plan)
 {
-    const Result<ComparisonPlan> plan = planComparison(request, load);
     if (!plan) {
         qFatal("%s", plan.error().str().c_str());
     }
     const QTemporaryDir dir;
     const std::string folder = dir.path().toStdString();
     return comparisonResult((*Comparison::start(*plan, load, {.folder = folder}))->wait(), folder);
+}
+
+ComparisonResult compared(const ComparisonRequest& request)
+{
+    return resultOf(planComparison(request, load));
 }
 
 bool says(const LocalizedText& text, const char* pattern)
@@ -99,17 +103,23 @@ void TestVerdicts::theUnchangedRuleIsGoSgdAtTheScenariosProbability()
 
 void TestVerdicts::aTieNamesAClearDifferenceInTraffic()
 {
-    const ComparisonResult result =
-        compared({.scenario = documentFrom(kDigits, {"evaluation.goal=0.5", "stop.seconds=2"}),
-                  .vary = {{"protocol.probability", {"1", "0.1"}}},
-                  .seeds = {1, 2, 3}});
-    QVERIFY(says(result.verdict, "^Too close to call.* Gossip probability 10 % needs less traffic: .*, against .* for "
-                                 "Gossip probability 100 %.$"));
+    // Variants with names of their own are no sweep.
+    const auto withProbabilities = [](const Settings& settings, const std::vector<std::string>& probabilities) {
+        std::string variants;
+        for (const std::string& p : probabilities) {
+            variants += variants.empty() ? "" : ", ";
+            variants += "{\"name\": \"p=" + p + ";\", \"set\": {\"protocol.probability\": " + p + "}}";
+        }
+        const std::string file = "{\"scenario\": " + documentFrom(kDigits, settings).json() +
+                                 ", \"seeds\": [1, 2, 3], \"variants\": [" + variants + "]}";
+        return resultOf(readComparison(file, ".", {}, load));
+    };
+    const ComparisonResult result = withProbabilities({"evaluation.goal=0.5", "stop.seconds=2"}, {"1", "0.1"});
+    QVERIFY(says(result.verdict, "^Too close to call.* p=0.1; needs less traffic: .*, against .* for p=1;.$"));
 
     // The sentence on the traffic is about the two variants that were just named, and no third.
-    const ComparisonResult four = compared({.scenario = documentFrom(kDigits, {"evaluation.goal=0", "stop.seconds=2"}),
-                                            .vary = {{"protocol.probability", {"0.02", "0.08", "0.2", "1"}}},
-                                            .seeds = {1, 2, 3}});
+    const ComparisonResult four =
+        withProbabilities({"evaluation.goal=0", "stop.seconds=2"}, {"0.02", "0.08", "0.2", "1"});
     const auto isNamed = [&four](const VariantResult& variant) {
         return four.verdict.str().find(variant.series.str()) != std::string::npos;
     };

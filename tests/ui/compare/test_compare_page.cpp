@@ -130,6 +130,8 @@ private Q_SLOTS:
     void aStoppedComparisonIsResumedFromItsFolder();
     void anEarlierComparisonOpensAndExports();
     void anySettingGoesOnTheHorizontalAxis();
+    void dropoutsAreAnsweredByAChartAndATable();
+    void oneSiteIsVariedAlone();
     void aLargerModelNeedsItsStepTime();
 
 private:
@@ -429,6 +431,55 @@ void TestComparePage::anySettingGoesOnTheHorizontalAxis()
         QCOMPARE(lines[1].name.str(), "All-reduce SGD");
         QCOMPARE(lines[1].points.at(2).x, 3.0);
     }
+}
+
+void TestComparePage::dropoutsAreAnsweredByAChartAndATable()
+{
+    Rig rig;
+    user::click(*rig.page, "What if … changes?");
+    QVERIFY(rig.compare());
+    const ComparisonResult& result = *rig.session.result();
+    QVERIFY(result.verdict.str().starts_with("Dropouts — "));
+    QVERIFY(rig.shows(engineText(result.verdict)));
+    QVERIFY(rig.shows("Dropouts varied"));
+    QCOMPARE(engineText(rig.figure().x.title), "Dropouts [%]");
+    user::click(*rig.page, "Traffic");
+    QVERIFY(rig.figure().y.isBytes);
+    rig.rebuild();
+    QVERIFY(rig.figure().y.isBytes);
+    user::click(*rig.page, "Accuracy");
+    QVERIFY(rig.figure().y.isPercent);
+
+    const QTemporaryDir folder;
+    const QString path = folder.filePath("dropouts.csv");
+    rig.session.exportTo(path);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows(path), user::kPatienceMs);
+    QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList("dropouts.csv"));
+    const QList<test::CsvRow> rows = test::readCsvWithPython(path);
+    QCOMPARE(rows.size(), 16);
+    QCOMPARE(rows.at(3)["network.dropouts"], "0.5");
+    QCOMPARE(rows.at(3)["score"].toDouble(), result.variants[3].score->mean);
+
+    rig.session.exportTo(rig.session.folder() + "/runs.csv");
+    QTRY_COMPARE_WITH_TIMEOUT(rig.failures.size(), 1, user::kPatienceMs);
+}
+
+void TestComparePage::oneSiteIsVariedAlone()
+{
+    Rig rig;
+    user::click(*rig.page, "What if … changes?");
+    rig.uncheck({"Update gossip", "Local SGD", "All-reduce SGD"});
+    user::choose(*rig.page, "Setting", "Latency");
+    user::choose(*rig.page, "For", "Worker 1");
+    QVERIFY(rig.compare());
+    QCOMPARE(rig.session.result()->plan.keys, std::vector<std::string>{"sites.1.latency_ms"});
+
+    QVERIFY(!rig.shows("present setup"));
+    rig.lab.load(*ScenarioDocument(tinyScenario()).with({"sites.0.dropouts=0.1"}));
+    QVERIFY(rig.shows("present setup"));
+
+    user::choose(*rig.page, "Setting", "Jitter");  // No site has its own.
+    QCOMPARE(comparisonRequest(rig.session.form(), rig.lab.settings().document())->vary.at(0).key, "network.jitter_ms");
 }
 
 void TestComparePage::aLargerModelNeedsItsStepTime()
