@@ -2,6 +2,7 @@
 #include "ui/compare/compare_controls.h"
 
 #include "engine/compare/plan/larger_model.h"
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/key_labels.h"
 #include "ui/common/display_text.h"
@@ -63,6 +64,22 @@ QString listedName(const ListedProtocol& protocol)
         return protocol.rule->name().replace(u'&', QStringLiteral("&&"));
     }
     return protocolText(protocol.id);
+}
+
+/// Returns a few words on the dropouts and the PCs of all sites, and on the sites that differ from them.
+QStringList siteConditionLines(const Scenario& scenario)
+{
+    constexpr qsizetype kMaxLines = 3;
+    const SiteConditions all = conditionsOf(scenario);
+    QStringList lines = {engineText(conditionsLabel({.dropouts = all.dropouts, .pc = all.pc}))};
+    for (const auto& [site, own] : scenario.sites) {
+        if (const LocalizedText label = conditionsLabel(conditionsOf(scenario, site), all); !label.text.empty()) {
+            lines << engineText(
+                LocalizedText{QT_TRANSLATE_NOOP("engine", "%1: %2"), {siteText(site).toStdString(), label}});
+        }
+    }
+    lines.removeAll(QString());
+    return lines.size() > kMaxLines ? lines.first(kMaxLines) << QStringLiteral("…") : lines;
 }
 
 }  // namespace
@@ -305,6 +322,7 @@ void CompareControls::refresh()
     const ScenarioDocument& document = setup.document ? *setup.document : m_lab.settings().document();
     const Scenario& scenario = document.scenario();
     QStringList origin = {tr("From the Lab: %1").arg(scenarioTitle(scenario)), RunTexts::network(scenario)};
+    origin << siteConditionLines(scenario);
     if (!scenario.interventions.empty()) {
         origin << tr("Faults and changes: %1").arg(scenario.interventions.size());
     }

@@ -290,7 +290,7 @@ QString ComparePage::conditionsOf(const ComparisonResult& result) const
     }
     const Scenario& common = result.plan.scenario.scenario();
     if (result.plan.searches) {  // It replaces the Lab's rates, so naming those would mislead.
-        conditions << RunTexts::network(common);
+        conditions << RunTexts::workerCount(common.workers.count);
     } else if (common.name == experiment.name) {
         // The varied keys appear in the names of the variants.
         std::vector<std::string> namedElsewhere = keysSetByComparisons();
