@@ -138,7 +138,7 @@ InspectDialog::InspectDialog(std::shared_ptr<const LabRun> run, QWidget* parent)
     auto* closeButton = new QPushButton(tr("Close"));
     auto* footer = new QHBoxLayout;
     footer->setContentsMargins(24, 8, 24, 8);
-    footer->addWidget(makePlainLabel(conditionsOf(m_run->scenario).join(tr(" · ")), "muted"), 5);
+    footer->addWidget(makePlainLabel(ui::conditionsOf(m_run->scenario).join(tr(" · ")), "muted"), 5);
     footer->addWidget(m_progress, 1);
     footer->addWidget(closeButton);
     auto* column = new QVBoxLayout(this);
