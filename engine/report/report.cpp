@@ -273,7 +273,9 @@ Section comparisonResultsSection(const ComparisonResult& result, const std::vect
     Section section{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
     addParagraph(section.blocks, Paragraph::Kind::note, result.notes);
     for (Figure& figure : variantFigures(result, interventions)) {
-        section.blocks.emplace_back(FigureRow{{std::move(figure)}});
+        // The first chart of a sweep is its answer, which the long table would push off the first page.
+        const bool leads = result.isSweep() && std::holds_alternative<Table>(section.blocks.front());
+        section.blocks.emplace(leads ? section.blocks.begin() : section.blocks.end(), FigureRow{{std::move(figure)}});
     }
     return section;
 }

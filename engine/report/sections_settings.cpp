@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/site_conditions.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/interventions/active_interventions.h"
@@ -237,7 +238,9 @@ LocalizedText describeDataLimits(const LimitationsInput& input)
 
 bool ranWithoutFaults(const LimitationsInput& input)
 {
-    if (input.hasFaults || input.run == nullptr) {
+    // One run's record says nothing about the faults that only other variants or seeds meet.
+    const bool hasOwnSchedule = !input.scenario.interventions.empty() && !hasRandomFaults(input.scenario);
+    if (input.run == nullptr || (input.hasFaults && !hasOwnSchedule)) {
         return !input.hasFaults;
     }
     // If a file of the run was damaged, its faults may just be missing from the record.

@@ -73,7 +73,8 @@ QStringList siteConditionLines(const Scenario& scenario)
     const SiteConditions all = gossip::conditionsOf(scenario);
     QStringList lines = {engineText(conditionsLabel({.dropouts = all.dropouts, .pc = all.pc}))};
     for (const auto& [site, own] : scenario.sites) {
-        if (const LocalizedText label = conditionsLabel(gossip::conditionsOf(scenario, site), all); !label.text.empty()) {
+        if (const LocalizedText label = conditionsLabel(gossip::conditionsOf(scenario, site), all);
+            !label.text.empty()) {
             lines << engineText(
                 LocalizedText{QT_TRANSLATE_NOOP("engine", "%1: %2"), {siteText(site).toStdString(), label}});
         }

@@ -151,15 +151,18 @@ private:
     [[nodiscard]] std::pair<LocalizedText, LocalizedText> keptRange() const
     {
         const bool savesTraffic = doMissesSaveTraffic();
+        const bool isOne = m_kept.size() == 1;
         if (std::equal(m_kept.begin(), m_kept.end(), m_points.begin())) {
             const char* misses = savesTraffic ? GOSSIP_TEXT("more saves traffic but misses the target")
                                               : GOSSIP_TEXT("more misses the target");
-            return {LocalizedText{GOSSIP_TEXT("up to %1"), {label(m_kept.back())}}, LocalizedText{misses, {}}};
+            return {LocalizedText{isOne ? GOSSIP_TEXT("at %1") : GOSSIP_TEXT("up to %1"), {label(m_kept.back())}},
+                    LocalizedText{misses, {}}};
         }
         if (std::equal(m_kept.rbegin(), m_kept.rend(), m_points.rbegin())) {
             const char* misses = savesTraffic ? GOSSIP_TEXT("less saves traffic but misses the target")
                                               : GOSSIP_TEXT("less misses the target");
-            return {LocalizedText{GOSSIP_TEXT("from %1 on"), {label(m_kept.front())}}, LocalizedText{misses, {}}};
+            return {LocalizedText{isOne ? GOSSIP_TEXT("at %1") : GOSSIP_TEXT("from %1 on"), {label(m_kept.front())}},
+                    LocalizedText{misses, {}}};
         }
         std::vector<LocalizedText> values;
         for (const VariantResult* point : m_kept) {
@@ -284,9 +287,14 @@ void addSweepVerdict(ComparisonResult& result, const std::vector<VariantEvidence
     }
     const bool advisesBandwidth = !sentences.empty();
     for (const SweepPoints& line : lines) {
-        if (!advisesBandwidth || std::ranges::none_of(line, keepsTargetInAllRuns)) {
-            std::ranges::move(SweepLineWriter(result, evidence, line).write(), std::back_inserter(sentences));
+        if (advisesBandwidth && std::ranges::any_of(line, keepsTargetInAllRuns)) {
+            continue;
         }
+        std::vector<LocalizedText> own = SweepLineWriter(result, evidence, line).write();
+        if (!sentences.empty() && own.size() > 1) {  // Only the first protocol is answered in full.
+            own.resize(1);
+        }
+        std::ranges::move(own, std::back_inserter(sentences));
     }
     if (sentences.empty()) {
         return;

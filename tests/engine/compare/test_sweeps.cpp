@@ -106,7 +106,7 @@ void TestSweeps::theHeadlineNamesTheThreshold()
              "It is fastest at 50 % (3.00 s) and slowest at 25 % (6.00 s).");
     // The values are given in falling order here, so the one that misses sends the most.
     QCOMPARE(invented(R"("vary": {"protocol.probability": [0.5, 0.05]})", {{3, 3, 3}, {0, 0, 0}}).verdict.str(),
-             "Gossip probability — GoSGD reaches 50 % from 50 % on; less misses the target.");
+             "Gossip probability — GoSGD reaches 50 % at 50 %; less misses the target.");
     QCOMPARE(invented(kDropouts, {{3, 3, 3}, {6, 6, 6}, {0, 0, 0}}).verdict.str(),
              "Dropouts — GoSGD reaches 50 % up to 10 %; more misses the target.");
     QCOMPARE(joined(invented(kDropouts, {{0, 0, 0}, {0, 0, 0}, {0, 0, 0}}).headline()),
@@ -116,7 +116,7 @@ void TestSweeps::theHeadlineNamesTheThreshold()
 void TestSweeps::seedsThatDisagreeAreCounted()
 {
     QCOMPARE(invented(kDropouts, {{3, 3, 3}, {4, 0, 4}, {0, 0, 0}}).verdict.str(),
-             "Dropouts — GoSGD reaches 50 % up to 0 %; otherwise only in 2 of 3 runs at 10 %.");
+             "Dropouts — GoSGD reaches 50 % at 0 %; otherwise only in 2 of 3 runs at 10 %.");
     QCOMPARE(invented(kDropouts, {{3, 0, 3}, {0, 0, 0}, {0, 0, 4}}).verdict.str(),
              "Dropouts — GoSGD reaches 50 % only in 2 of 3 runs at 0 %, 1 of 3 runs at 30 %.");
 }
@@ -140,7 +140,7 @@ void TestSweeps::eachProtocolIsAnsweredExceptTheReferences()
 {
     const ComparisonResult rates = invented(R"("protocols": ["allreduce", "gosgd"], )" + std::string(kProbabilities),
                                             {{1, 1, 1}, {0, 0, 0}, {0, 0, 0}, {3, 3, 3}});
-    QVERIFY(rates.verdict.str().starts_with("Gossip probability — GoSGD reaches 50 % from 50 % on"));
+    QVERIFY(rates.verdict.str().starts_with("Gossip probability — GoSGD reaches 50 % at 50 %"));
     QVERIFY(!joined(rates.headline()).contains("All-reduce"));
     QCOMPARE(joined(rates.notes), "");
     QCOMPARE(joined(planOf(storedPlanJson(rates.plan, ".")).notes), "");
@@ -149,9 +149,8 @@ void TestSweeps::eachProtocolIsAnsweredExceptTheReferences()
     const ComparisonResult links =
         invented(R"("protocols": ["gosgd", "allreduce", "isolated"], "vary": {"network.dropouts": [0, 0.3]})",
                  {{2, 2, 2}, {0, 0, 0}, {1, 1, 1}, {0, 0, 0}, {0, 0, 0}, {0, 0, 0}});
-    QCOMPARE(joined(links.headline()),
-             "Dropouts — GoSGD reaches 50 % up to 0 %; more misses the target.|It takes 2.00 s.|"
-             "All-reduce SGD reaches 50 % up to 0 %; more misses the target.|It takes 1.00 s.");
+    QCOMPARE(joined(links.headline()), "Dropouts — GoSGD reaches 50 % at 0 %; more misses the target.|It takes 2.00 s.|"
+                                       "All-reduce SGD reaches 50 % at 0 %; more misses the target.");
     QCOMPARE(joined(links.notes), "");
     QCOMPARE(report::sweepMeasuresOf(links).front(), report::SweepMeasure::time);
 }
