@@ -138,6 +138,7 @@ QLayout* ComparePage::makeAnswer()
     setRole(m_largerModel, "link");
     connect(m_largerModel, &QPushButton::clicked, m_controls, &CompareControls::askAboutLargerModel);
     auto* assumptions = new QHBoxLayout;
+    assumptions->setSpacing(14);
     assumptions->addWidget(m_assumptions, 1);
     assumptions->addWidget(m_largerModel, 0, Qt::AlignTop);
     using report::SweepMeasure;

@@ -260,12 +260,12 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     const char* const clock = first.clock == Clock::simulated ? ", simulated time" : ", live clock";
     std::string text = paragraphText(titleText(first) + clock + ", seeds: " + std::to_string(result.plan.seeds.size()));
     // The verdict follows the table, which could otherwise push it off the screen.
-    report::Blocks blocks{report::variantTable(result)};
+    report::Blocks blocks{report::Paragraph{report::Paragraph::Kind::plain, report::assumedConditions(result.plan)},
+                          report::variantTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, result.headline());
     if (const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result)) {
         report::addParagraph(blocks, report::Paragraph::Kind::plain, {*assumptions});
     }
-    report::addParagraph(blocks, report::Paragraph::Kind::plain, report::assumedConditions(result.plan));
     report::addParagraph(blocks, report::Paragraph::Kind::warning, report::variantWarnings(result));
     report::addParagraph(blocks, report::Paragraph::Kind::note, result.notes);
     // The names of variants stay whole, because they can differ anywhere.

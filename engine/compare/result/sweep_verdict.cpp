@@ -136,6 +136,9 @@ private:
         if (m_kept.empty()) {
             return {GOSSIP_TEXT("%1 misses or loses %2 at every value."), {name(), target()}};
         }
+        if (m_points.size() == 1) {
+            return {GOSSIP_TEXT("%1 reaches %2 at %3."), {name(), target(), label(m_kept.front())}};
+        }
         if (m_kept.size() == m_points.size()) {
             return {GOSSIP_TEXT("%1 reaches %2 at every value from %3 to %4."),
                     {name(), target(), label(m_kept.front()), label(m_kept.back())}};

@@ -76,9 +76,9 @@ void TestCliCompare::aComparisonPrintsItsTableAndWritesItsFolder()
 {
     const Ended ended = compare({at("nine.json"), "--out", at("out"), "--jobs", "2"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    for (const char* part : {"Time to 30 % [s]", "Gossip probability 50 %", "the time to 30 % is ",
-                             "confidence interval", "Results in "}) {
-        QVERIFY2(ended.out.contains(QLatin1String(part)), qPrintable(ended.out));
+    for (const char* part : {"Time to 30 % [s]", "Gossip probability 50 %", "Gossip probability — GoSGD reaches 30 % ",
+                             "All workers: latency 0 ms", "confidence interval", "Results in "}) {
+        QVERIFY2(ended.out.contains(QString::fromUtf8(part)), qPrintable(ended.out));
     }
     QVERIFY2(ended.err.contains(QStringLiteral("3-gosgd-3: ")), qPrintable(ended.err));
     QCOMPARE(contentOf(at("out/runs.csv")).count('\n'), 10);

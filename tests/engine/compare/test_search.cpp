@@ -423,7 +423,9 @@ void TestSearch::whereTheForecastFailsThereIsNoVerdict()
         QVERIFY(settingsOfFinalist(result, -1).empty());
     }
     request.vary = {{"network.packet_loss", {"0.1", "0.3"}}};
-    QVERIFY(headlineOf(InventedComparison(request, world).result()).startsWith("Packet loss 10 % — GoSGD wins"));
+    const QString sweep = headlineOf(InventedComparison(request, world).result());
+    QVERIFY2(sweep.contains("Packet loss 10 % — GoSGD wins"), qPrintable(sweep));
+    QVERIFY2(sweep.startsWith("Packet loss — GoSGD reaches 90 % at 10 %."), qPrintable(sweep));
 }
 
 void TestSearch::aDeadNetworkGetsNoAdvice()
