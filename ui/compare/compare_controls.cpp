@@ -2,6 +2,7 @@
 #include "ui/compare/compare_controls.h"
 
 #include "engine/compare/plan/larger_model.h"
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/key_labels.h"
 #include "ui/common/display_text.h"
@@ -63,6 +64,23 @@ QString listedName(const ListedProtocol& protocol)
         return protocol.rule->name().replace(u'&', QStringLiteral("&&"));
     }
     return protocolText(protocol.id);
+}
+
+/// Returns a few words on the dropouts and the PCs of all sites, and on the sites that differ from them.
+QStringList siteConditionLines(const Scenario& scenario)
+{
+    constexpr qsizetype kMaxLines = 3;
+    const SiteConditions all = gossip::conditionsOf(scenario);
+    QStringList lines = {engineText(conditionsLabel({.dropouts = all.dropouts, .pc = all.pc}))};
+    for (const auto& [site, own] : scenario.sites) {
+        if (const LocalizedText label = conditionsLabel(gossip::conditionsOf(scenario, site), all);
+            !label.text.empty()) {
+            lines << engineText(
+                LocalizedText{QT_TRANSLATE_NOOP("engine", "%1: %2"), {siteText(site).toStdString(), label}});
+        }
+    }
+    lines.removeAll(QString());
+    return lines.size() > kMaxLines ? lines.first(kMaxLines) << QStringLiteral("…") : lines;
 }
 
 }  // namespace
@@ -225,13 +243,17 @@ QWidget* CompareControls::makeSetting()
 {
     m_keys = new ChoiceBox(nullptr);
     m_keys->setAccessibleName(tr("Setting"));
+    m_sites = new ChoiceBox(nullptr);
+    m_sites->setAccessibleName(tr("For"));
     m_values = new QLineEdit;
     m_values->setAccessibleName(tr("Values"));
     m_values->setToolTip(tr("The values to try, separated by commas."));
     m_unit = makeFormLabel({});
     connect(m_keys, &QComboBox::activated, this, &CompareControls::chooseSetting);
+    connect(m_sites, &QComboBox::activated, this,
+            [this] { m_form.site = m_sites->currentData().toString().toStdString(); });
     connect(m_values, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.setting.values = text; });
-    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Setting")), m_keys,
+    return makeFormGroup(QBoxLayout::TopToBottom, {makeFormLabel(tr("Setting")), m_keys, m_sites,
                                                    makeFormGroup(QBoxLayout::LeftToRight, {m_values, m_unit})});
 }
 
@@ -279,6 +301,22 @@ void CompareControls::offerSettings(const ScenarioDocument& document)
     m_keys->setCurrentIndex(m_keys->findData(QString::fromStdString(m_form.setting.key)));
 }
 
+void CompareControls::offerSites(const Scenario& scenario)
+{
+    const WorkersSpec& workers = scenario.workers;
+    const bool areNumbered = workers.groups.empty() && workers.names.empty();
+    m_sites->clear();
+    m_sites->addItem(workers.groups.empty() ? tr("All workers") : tr("All sites"), QString());
+    for (const std::string& site : variableSites(scenario)) {
+        const QString name = QString::fromStdString(site);
+        m_sites->addItem(areNumbered ? tr("Worker %1").arg(name) : siteText(site), name);
+    }
+    // A site that the Lab no longer has gives way to all sites.
+    m_sites->setCurrentIndex(std::max(0, m_sites->findData(QString::fromStdString(m_form.site))));
+    m_form.site = m_sites->currentData().toString().toStdString();
+    m_sites->setVisible(isSettingOfSites(m_form.setting.key));
+}
+
 void CompareControls::refresh()
 {
     using Question = CompareForm::Question;
@@ -286,6 +324,7 @@ void CompareControls::refresh()
     const ScenarioDocument& document = setup.document ? *setup.document : m_lab.settings().document();
     const Scenario& scenario = document.scenario();
     QStringList origin = {tr("From the Lab: %1").arg(scenarioTitle(scenario)), RunTexts::network(scenario)};
+    origin << siteConditionLines(scenario);
     if (!scenario.interventions.empty()) {
         origin << tr("Faults and changes: %1").arg(scenario.interventions.size());
     }
@@ -306,6 +345,7 @@ void CompareControls::refresh()
     m_modelStepTime->setVisible(variesSetting && m_form.setting.key == compare::kModelSizeKey);
     if (variesSetting && isVisible()) {  // Finding the settings would slow down the Lab's sliders.
         offerSettings(document);
+        offerSites(scenario);
     }
     Q_EMIT edited();
 }

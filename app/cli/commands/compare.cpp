@@ -13,6 +13,7 @@
 #include "engine/compare/plan/setting_notes.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/assumptions.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/search_report.h"
 #include "engine/scenario/command_line.h"
@@ -259,7 +260,8 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     const char* const clock = first.clock == Clock::simulated ? ", simulated time" : ", live clock";
     std::string text = paragraphText(titleText(first) + clock + ", seeds: " + std::to_string(result.plan.seeds.size()));
     // The verdict follows the table, which could otherwise push it off the screen.
-    report::Blocks blocks{report::variantTable(result)};
+    report::Blocks blocks{report::Paragraph{report::Paragraph::Kind::plain, report::assumedConditions(result.plan)},
+                          report::variantTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, result.headline());
     if (const std::optional<LocalizedText> assumptions = report::decidingAssumptions(result)) {
         report::addParagraph(blocks, report::Paragraph::Kind::plain, {*assumptions});
@@ -340,6 +342,7 @@ Examples:
   gossiplab-cli compare slow-network --protocols gosgd,easgd,allreduce
   gossiplab-cli compare playground --protocols gosgd,local-sgd --tune
   gossiplab-cli compare uneven-data --vary network.packet_loss=0,0.01 -o loss
+  gossiplab-cli compare three-factories --vary sites.C.dropouts=0,0.2,0.4
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
   gossiplab-cli compare playground --protocols gosgd --rule rules/*.lua
   gossiplab-cli compare slow-network --protocols gosgd,local-sgd \
