@@ -115,6 +115,7 @@ Scenario withAllowedChanges(Scenario saved, const Scenario& wanted)
         (*saved.dataset.import).*setting = (*wanted.dataset.import).*setting;
     }
     saved.dataset.import->levels = wanted.dataset.import->levels;
+    saved.dataset.import->hasFoldsBySite = wanted.dataset.import->hasFoldsBySite;
     // The file of the initial weights may have moved, but must have the same name.
     if (withoutFolders(saved).model.init == withoutFolders(wanted).model.init) {
         saved.model.init = wanted.model.init;

@@ -37,6 +37,13 @@
     </message>
 </context>
 <context>
+    <name>ConditionLabels</name>
+    <message>
+        <source>All sites: %1</source>
+        <translation>全拠点：%1</translation>
+    </message>
+</context>
+<context>
     <name>CropDialog</name>
     <message>
         <source>Crop the images</source>
@@ -153,33 +160,13 @@
         <source>no contact</source>
         <translation>応答なし</translation>
     </message>
+    <message>
+        <source>link down</source>
+        <translation>回線断</translation>
+    </message>
 </context>
 <context>
     <name>RunComparison</name>
-    <message>
-        <source>Workers</source>
-        <translation>台数</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>データ</translation>
-    </message>
-    <message>
-        <source>Split</source>
-        <translation>データ配分</translation>
-    </message>
-    <message>
-        <source>Model</source>
-        <translation>モデル</translation>
-    </message>
-    <message>
-        <source>Pace</source>
-        <translation>ペース</translation>
-    </message>
-    <message>
-        <source>Faults and changes</source>
-        <translation>障害と設定変更</translation>
-    </message>
     <message>
         <source>τ = %1</source>
         <translation>τ = %1</translation>
@@ -235,6 +222,13 @@
     <message>
         <source>One number each</source>
         <translation>各PCに数値1つ</translation>
+    </message>
+</context>
+<context>
+    <name>RunLauncher</name>
+    <message>
+        <source>%1 was not started, because a race needs the same PCs for both runs.</source>
+        <translation>2つの実行には同じPCが必要なため、%1は開始しませんでした。</translation>
     </message>
 </context>
 <context>
@@ -389,10 +383,6 @@
         <translation>%1と通信できず</translation>
     </message>
     <message>
-        <source>Training stood still for %1.</source>
-        <translation>学習は%1止まっていました。</translation>
-    </message>
-    <message>
         <source>%1, this PC ended at %2.</source>
         <translation>%1、このPCの最終結果は%2でした。</translation>
     </message>
@@ -451,6 +441,14 @@
     <message>
         <source>%2 pushes to %1 with half of its weight. That makes up %4 of the receiver’s new weight, so it takes %3</source>
         <translation>%2が%1へ、重みの半分と一緒にプッシュします。これは受信側の新しい重みの%4にあたるため、%3</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%2から%1</translation>
+    </message>
+    <message>
+        <source>Training stood still for %1 in all.</source>
+        <translation>学習が合計%1止まりました。</translation>
     </message>
 </context>
 <context>
@@ -8636,6 +8634,382 @@
         <source>%1 is from a newer version of Gossip Lab, and was not changed. Update Gossip Lab to open it.</source>
         <translation>%1 は新しいバージョンの Gossip Lab で作成されたもので、変更していません。開くには Gossip Lab を更新してください。</translation>
     </message>
+    <message>
+        <source>Dropouts</source>
+        <translation>瞬断</translation>
+    </message>
+    <message>
+        <source>The share of the time for which a site’s link is down.</source>
+        <translation>拠点の回線が切れている時間の割合です。</translation>
+    </message>
+    <message>
+        <source>Images whose times or numbers follow each other closely, as from &quot;%1&quot; on, count as one part (parts: %2).</source>
+        <translation>「%1」から続く画像のように、時刻や番号が連続する画像は1つの製品として扱います（製品数：%2）。</translation>
+    </message>
+    <message>
+        <source>The folders %1 show the same parts, so they do not count as sites.</source>
+        <translation>フォルダー%1には同じ製品が写っているため、拠点として扱いません。</translation>
+    </message>
+    <message>
+        <source>No part is named, so each image counts as a part of its own.</source>
+        <translation>製品の指定がないため、画像1枚を1つの製品として扱います。</translation>
+    </message>
+    <message>
+        <source>%2 of %3 runs at %1</source>
+        <translation>%1では%3回中%2回</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 only in %3.</source>
+        <translation>%1が%2に到達するのは、%3だけです。</translation>
+    </message>
+    <message>
+        <source>%1 misses or loses %2 at every value.</source>
+        <translation>%1は、どの値でも%2に到達しないか、維持できません。</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 at %3.</source>
+        <translation>%1は%3で%2に到達します。</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 at every value from %3 to %4.</source>
+        <translation>%1は、%3から%4までのどの値でも%2に到達します。</translation>
+    </message>
+    <message>
+        <source>otherwise only in %1</source>
+        <translation>それ以外で到達するのは、%1だけです</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 %3; %4.</source>
+        <translation>%1は%3%2に到達します。%4。</translation>
+    </message>
+    <message>
+        <source>more saves traffic but misses the target</source>
+        <translation>それより大きいと通信量は減りますが、目標に届きません</translation>
+    </message>
+    <message>
+        <source>more misses the target</source>
+        <translation>それより大きいと目標に届きません</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>%1で</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>%1までなら</translation>
+    </message>
+    <message>
+        <source>less saves traffic but misses the target</source>
+        <translation>それより小さいと通信量は減りますが、目標に届きません</translation>
+    </message>
+    <message>
+        <source>less misses the target</source>
+        <translation>それより小さいと目標に届きません</translation>
+    </message>
+    <message>
+        <source>from %1 on</source>
+        <translation>%1以上なら</translation>
+    </message>
+    <message>
+        <source>the other values miss the target</source>
+        <translation>ほかの値では目標に届きません</translation>
+    </message>
+    <message>
+        <source>%1 That difference may be chance.</source>
+        <translation>%1この差は偶然の可能性があります。</translation>
+    </message>
+    <message>
+        <source>It takes %1 s.</source>
+        <translation>所要時間は%1秒です。</translation>
+    </message>
+    <message>
+        <source>It is fastest at %1 (%2 s) and slowest at %3 (%4 s).</source>
+        <translation>最短は%1のときの%2秒、最長は%3のときの%4秒です。</translation>
+    </message>
+    <message>
+        <source>With %1, the %2 is %3 at %4.</source>
+        <translation>%1の%2は、%4のとき%3です。</translation>
+    </message>
+    <message>
+        <source>With %1, the %2 stays at %3.</source>
+        <translation>%1の%2は%3で変わりません。</translation>
+    </message>
+    <message>
+        <source>With %1, the %2 is best at %3 (%4) and worst at %5 (%6).</source>
+        <translation>%1の%2は、最良が%3のときの%4、最悪が%5のときの%6です。</translation>
+    </message>
+    <message>
+        <source>No variant reaches and keeps %1.</source>
+        <translation>%1に到達して維持できる条件はありません。</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not a possible share of the time; write a fraction from 0 to %3, such as 0.1 for 10 %. For a lasting failure, schedule a fault</source>
+        <translation>%1：%2 は時間の割合として指定できません。10%なら 0.1 のように、0～%3 の小数で指定してください。続く障害は、障害の予定で指定します</translation>
+    </message>
+    <message>
+        <source>%1: there is no site %2; use one of %3, or add it to workers.groups</source>
+        <translation>%1：拠点 %2 はありません。%3 のいずれかを指定するか、workers.groups に追加してください</translation>
+    </message>
+    <message>
+        <source>Link drops out</source>
+        <translation>回線の瞬断</translation>
+    </message>
+    <message>
+        <source>%1 drops out</source>
+        <translation>%1が瞬断</translation>
+    </message>
+    <message>
+        <source>Dropout: %1</source>
+        <translation>瞬断：%1</translation>
+    </message>
+    <message>
+        <source>Link dropped out</source>
+        <translation>回線が瞬断しました</translation>
+    </message>
+    <message>
+        <source>Link carries messages again</source>
+        <translation>通信が再開しました</translation>
+    </message>
+    <message>
+        <source>Change a site’s link or PC</source>
+        <translation>拠点の回線・PCの変更</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1を変更</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>変更：%1</translation>
+    </message>
+    <message>
+        <source>Site changed: %1</source>
+        <translation>拠点の条件を変更しました：%1</translation>
+    </message>
+    <message>
+        <source>Site restored</source>
+        <translation>拠点の条件が元に戻りました</translation>
+    </message>
+    <message>
+        <source>Perfect</source>
+        <translation>理想的</translation>
+    </message>
+    <message>
+        <source>Office LAN</source>
+        <translation>社内LAN</translation>
+    </message>
+    <message>
+        <source>Wi-Fi</source>
+        <translation>Wi-Fi</translation>
+    </message>
+    <message>
+        <source>Mobile</source>
+        <translation>モバイル</translation>
+    </message>
+    <message>
+        <source>Overseas</source>
+        <translation>海外</translation>
+    </message>
+    <message>
+        <source>Always on</source>
+        <translation>常時稼働</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>低速</translation>
+    </message>
+    <message>
+        <source>Busy now and then</source>
+        <translation>ときどき高負荷</translation>
+    </message>
+    <message>
+        <source>Switched off now and then</source>
+        <translation>ときどき電源オフ</translation>
+    </message>
+    <message>
+        <source>PC always on</source>
+        <translation>常時稼働のPC</translation>
+    </message>
+    <message>
+        <source>slow PC</source>
+        <translation>低速なPC</translation>
+    </message>
+    <message>
+        <source>busy PC</source>
+        <translation>高負荷のPC</translation>
+    </message>
+    <message>
+        <source>PC off at times</source>
+        <translation>ときどき電源オフ</translation>
+    </message>
+    <message>
+        <source>dropouts %1</source>
+        <translation>瞬断%1</translation>
+    </message>
+    <message>
+        <source>%1 varied</source>
+        <translation>%1は条件ごとに変更</translation>
+    </message>
+    <message>
+        <source>real link</source>
+        <translation>実際の回線</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>PC %1</translation>
+    </message>
+    <message>
+        <source>Workers %1</source>
+        <translation>PC %1</translation>
+    </message>
+    <message>
+        <source>Site %1</source>
+        <translation>拠点%1</translation>
+    </message>
+    <message>
+        <source>Sites %1</source>
+        <translation>拠点%1</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>All workers</source>
+        <translation>すべてのPC</translation>
+    </message>
+    <message>
+        <source>The other %1</source>
+        <translation>ほかの%1か所</translation>
+    </message>
+    <message>
+        <source>Within a site, and at a server: %1.</source>
+        <translation>拠点内とサーバー：%1。</translation>
+    </message>
+    <message>
+        <source>The variants have different faults.</source>
+        <translation>障害は条件ごとに異なります。</translation>
+    </message>
+    <message>
+        <source>At %1 s</source>
+        <translation>%1秒の時点</translation>
+    </message>
+    <message>
+        <source>At %1 s for %2 s</source>
+        <translation>%1秒の時点から%2秒間</translation>
+    </message>
+    <message>
+        <source>%1 (%2): %3.</source>
+        <translation>%1（%2）：%3。</translation>
+    </message>
+    <message>
+        <source>Later faults and changes: %1.</source>
+        <translation>その後の障害と設定変更：%1件。</translation>
+    </message>
+    <message>
+        <source>Conditions.</source>
+        <translation>前提条件：</translation>
+    </message>
+    <message>
+        <source>What if “%1” changes?</source>
+        <translation>「%1」が変わるとどうなるか</translation>
+    </message>
+    <message>
+        <source>PC: %1</source>
+        <translation>PC：%1</translation>
+    </message>
+    <message>
+        <source>The first page says which sites have another link or PC.</source>
+        <translation>回線やPCが異なる拠点は、1ページ目に記載しています。</translation>
+    </message>
+    <message>
+        <source>Where a site’s own link is worse, that counts, and all sites wait while one drops out.</source>
+        <translation>回線がこれより悪い拠点があればその値を使い、いずれかの拠点が瞬断している間は全拠点が待つものとします。</translation>
+    </message>
+    <message>
+        <source>PC</source>
+        <translation>PC</translation>
+    </message>
+    <message>
+        <source>How the PC of each site behaves, unless the site has its own setting. A server is always on.</source>
+        <translation>各拠点のPCの動作です。拠点ごとの設定があれば、そちらが優先されます。サーバーは常に稼働します。</translation>
+    </message>
+    <message>
+        <source>Slowdown of a PC</source>
+        <translation>PCの遅さ（倍率）</translation>
+    </message>
+    <message>
+        <source>How many times as long a step takes on a slow PC, and on a busy one while it is busy.</source>
+        <translation>遅いPCや高負荷中のPCで、1ステップに何倍の時間がかかるかを指定します。</translation>
+    </message>
+    <message>
+        <source>No PC is slow or busy.</source>
+        <translation>遅いPCも、高負荷になるPCもありません。</translation>
+    </message>
+    <message>
+        <source>No PC is busy now and then.</source>
+        <translation>高負荷になるPCはありません。</translation>
+    </message>
+    <message>
+        <source>Time busy</source>
+        <translation>高負荷の時間の割合</translation>
+    </message>
+    <message>
+        <source>The share of the time for which a busy PC is slowed by other work.</source>
+        <translation>ほかの処理でPCが遅くなる時間の割合です。</translation>
+    </message>
+    <message>
+        <source>Length of a busy spell</source>
+        <translation>高負荷の長さ</translation>
+    </message>
+    <message>
+        <source>The mean time for which a PC stays busy.</source>
+        <translation>高負荷が続く時間の平均です。</translation>
+    </message>
+    <message>
+        <source>No PC is switched off now and then.</source>
+        <translation>電源が切られるPCはありません。</translation>
+    </message>
+    <message>
+        <source>Time switched off</source>
+        <translation>電源オフの時間の割合</translation>
+    </message>
+    <message>
+        <source>The share of the time for which such a PC is off. It restarts as after a crash.</source>
+        <translation>PCの電源が切れている時間の割合です。停止したPCと同じ方法で復帰します。</translation>
+    </message>
+    <message>
+        <source>Length of a switch-off</source>
+        <translation>電源オフの長さ</translation>
+    </message>
+    <message>
+        <source>The mean time for which a PC stays off.</source>
+        <translation>電源が切れている時間の平均です。</translation>
+    </message>
+    <message>
+        <source>The share of the time for which the link of each site is down, at random moments. Nobody is told: messages wait, and the others give the site up after 2 s.</source>
+        <translation>各拠点の回線がランダムに切れる時間の割合です。通知はなく、メッセージは待たされます。2秒続くと、ほかの拠点はその拠点を切り離します。</translation>
+    </message>
+    <message>
+        <source>Length of a dropout</source>
+        <translation>瞬断の長さ</translation>
+    </message>
+    <message>
+        <source>The mean time for which a link stays down.</source>
+        <translation>回線が切れている時間の平均です。</translation>
+    </message>
+    <message>
+        <source>No link drops out.</source>
+        <translation>瞬断する回線はありません。</translation>
+    </message>
+    <message>
+        <source>Sites</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>A study trains without faults, on equal links and PCs. Remove network.dropouts, pc and sites, or use a run or a comparison.</source>
+        <translation>導入評価は、障害がなく回線とPCが同じ条件で学習します。network.dropouts、pc、sitesを削除するか、実行または比較を使ってください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8968,6 +9342,13 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
 </context>
 <context>
+    <name>gossip::ui::ChoiceBox</name>
+    <message>
+        <source>More…</source>
+        <translation>その他…</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::ClassResults</name>
     <message>
         <source>Recall</source>
@@ -9115,6 +9496,22 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>The Lab&apos;s protocol is always compared.</source>
         <translation>ラボの方式は常に比較に含まれます。</translation>
     </message>
+    <message>
+        <source>For</source>
+        <translation>対象</translation>
+    </message>
+    <message>
+        <source>All workers</source>
+        <translation>すべてのPC</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>PC %1</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ComparePage</name>
@@ -9199,10 +9596,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>試行%1回</translation>
     </message>
     <message>
-        <source>Faults and changes: %1</source>
-        <translation>障害と設定変更：%1件</translation>
-    </message>
-    <message>
         <source>Resume</source>
         <translation>再開</translation>
     </message>
@@ -9246,12 +9639,67 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>“My network…” measures the real step time.</source>
         <translation>実際のステップ時間は「自社の回線…」で測定できます。</translation>
     </message>
+    <message>
+        <source>What the chart shows.</source>
+        <translation>グラフに表示する値です。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::CompareSession</name>
     <message>
         <source>A comparison is running. Stop it before you open another.</source>
         <translation>比較を実行中です。停止してから別の比較を開いてください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ConditionControls</name>
+    <message>
+        <source>The site whose link and PC the controls below change. You can also click it on the map. Between two sites, the worse value holds.</source>
+        <translation>下の設定で回線とPCを変更する拠点です。ネットワーク図でクリックしても選べます。2つの拠点の間では、悪いほうの値を使います。</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>対象</translation>
+    </message>
+    <message>
+        <source>Own</source>
+        <translation>独自の値</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>回線</translation>
+    </message>
+    <message>
+        <source>Packet loss</source>
+        <translation>パケット損失</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>遅延</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>帯域幅</translation>
+    </message>
+    <message>
+        <source>Dropouts</source>
+        <translation>瞬断</translation>
+    </message>
+    <message>
+        <source>PC</source>
+        <translation>PC</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>Sets the four sliders to values that are typical of such a link.</source>
+        <translation>4つのスライダーを、その回線の代表的な値にします。</translation>
+    </message>
+    <message>
+        <source>How the PC behaves. How often and for how long is under “All settings…”.</source>
+        <translation>PCの状態です。頻度と長さは「すべての設定…」にあります。</translation>
     </message>
 </context>
 <context>
@@ -9777,6 +10225,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>The lost links between PCs work again</source>
         <translation>切れていたPC間の通信が復旧しました</translation>
     </message>
+    <message>
+        <source>Random faults: the latest %1 events</source>
+        <translation>ランダムな障害：直近の%1件</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ExchangeMatrix</name>
@@ -9838,6 +10290,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Workers are numbered from 0, such as 0-3, 5; a semicolon separates the sides of a partition. A fault without a duration does not end. The network values are Latency and Jitter (ms), Bandwidth (Mbit/s), and Packet loss and Dropped messages (0 to 1), as in “Latency: 50, Packet loss: 0.03”.</source>
         <translation>ワーカーは0から始まる番号で「0-3, 5」のように指定します。ネットワーク分断ではグループをセミコロンで区切ります。継続時間のない障害は終了しません。ネットワークの値は、遅延とジッター（ms）、帯域幅（Mbit/s）、パケット損失とメッセージの破棄（0～1）で、「遅延：50、パケット損失：0.03」のように指定します。</translation>
+    </message>
+    <message>
+        <source>A change of a site has its name under Workers. That and a change of the network also take Dropouts (0 to 0.9) and PC (always-on, slow, busy or switched-off).</source>
+        <translation>拠点の変更では、ワーカーの欄に拠点名を入力します。拠点とネットワークの変更には、瞬断（0～0.9）とPC（always-on、slow、busy、switched-off）も指定できます。</translation>
     </message>
 </context>
 <context>
@@ -10430,32 +10886,12 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>台数</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>その他</translation>
-    </message>
-    <message>
-        <source>Change while it runs</source>
-        <translation>実行中に変更できる設定</translation>
-    </message>
-    <message>
         <source>Gossip probability</source>
         <translation>ゴシップ確率</translation>
     </message>
     <message>
         <source>Steps between rounds</source>
         <translation>交換間隔（ステップ）</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>遅延</translation>
-    </message>
-    <message>
-        <source>Bandwidth</source>
-        <translation>帯域幅</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>障害を試す</translation>
     </message>
     <message>
         <source>These buttons act on a run in progress. To choose the worker, click it on the map.</source>
@@ -10488,10 +10924,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Race against</source>
         <translation>比較対象</translation>
-    </message>
-    <message>
-        <source>Packet loss</source>
-        <translation>パケット損失</translation>
     </message>
     <message>
         <source>Dropped messages</source>
@@ -10553,6 +10985,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <source>Custom</source>
         <translation>独自の設定</translation>
     </message>
+    <message>
+        <source>Network and faults</source>
+        <translation>回線と障害</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::LabPage</name>
@@ -10567,10 +11003,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
 </context>
 <context>
     <name>gossip::ui::LabSession</name>
-    <message>
-        <source>%1 was not started, because a race needs the same PCs for both runs.</source>
-        <translation>2つの実行には同じPCが必要なため、%1は開始しませんでした。</translation>
-    </message>
     <message>
         <source>Stop the run to restore the settings of another.</source>
         <translation>ほかの実行の設定を復元するには、実行を中止してください。</translation>
@@ -10877,10 +11309,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>障害のボタンはこのPCに作用します。クリックで数値を表示します。</translation>
     </message>
     <message>
-        <source>To save time, only %1 are tested. Gray: distance from the mean.</source>
-        <translation>評価は%1台のみです。灰色は平均からの距離です。</translation>
-    </message>
-    <message>
         <source>Dots are messages. Click a worker for its curves.</source>
         <translation>点はメッセージです。PCをクリックすると曲線が出ます。</translation>
     </message>
@@ -10899,6 +11327,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Spectral gap γ = %1</source>
         <translation>スペクトルギャップ γ = %1</translation>
+    </message>
+    <message>
+        <source>To save time, only %1 are tested. The others are gray.</source>
+        <translation>時間短縮のため%1台だけを評価します。残りは灰色です。</translation>
     </message>
 </context>
 <context>
@@ -11044,10 +11476,6 @@ Images of more than 8 bits are always exported this way.</source>
         <translation>往復時間は、接続中のPC間で最も遅い回線の実測値です。その回線でpingが表示するパケット損失と、帯域幅を入力してください。これらの値をすべての回線に使います。</translation>
     </message>
     <message>
-        <source>Send a few hundred pings over your slowest link, and paste the output; it serves all links. Ping covers both directions, so the Lab will show about half of its time and loss.</source>
-        <translation>最も遅い回線でpingを数百回実行し、出力を貼り付けてください。すべての回線にこの値を使います。pingは往復の値なので、ラボには時間と損失の約半分が表示されます。</translation>
-    </message>
-    <message>
         <source>Paste ping’s output</source>
         <translation>pingの出力を貼り付け</translation>
     </message>
@@ -11074,6 +11502,38 @@ Images of more than 8 bits are always exported this way.</source>
     <message>
         <source>Paste what ping prints between your sites, and enter their bandwidth.</source>
         <translation>拠点間のpingの出力を貼り付け、帯域幅を入力します。</translation>
+    </message>
+    <message>
+        <source>Use this step time</source>
+        <translation>このステップ時間を使う</translation>
+    </message>
+    <message>
+        <source>Send a few hundred pings to each site, and paste the whole output. Ping covers both directions, so the Lab will show about half of its time and loss.</source>
+        <translation>各拠点にpingを数百回送り、出力全体を貼り付けてください。pingは往復の値なので、ラボには時間と損失の約半分が表示されます。</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>対象</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>Read the round trip and the loss. Dropouts: %1, for %2 in all.</source>
+        <translation>往復時間と損失を読み取りました。瞬断は%1回、合計%2です。</translation>
+    </message>
+    <message>
+        <source>Which protocol is fastest depends on the step time. A step takes %1 ms on this PC, but %2 ms are assumed. Use the measured time, also in the Lab?</source>
+        <translation>どのプロトコルが最も速いかは、ステップ時間で変わります。このPCでは1ステップに%1 msかかりますが、現在は%2 msと仮定しています。測定値を使いますか。ラボにも反映されます。</translation>
+    </message>
+    <message>
+        <source>Use %1 ms</source>
+        <translation>%1 msを使う</translation>
+    </message>
+    <message>
+        <source>Keep %1 ms</source>
+        <translation>%1 msのままにする</translation>
     </message>
 </context>
 <context>
@@ -12291,6 +12751,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>This deletes all files of the run folders for good (%1).</source>
         <translation>結果フォルダー内のすべてのファイル（%1）が削除され、元に戻せません。</translation>
     </message>
+    <message>
+        <source>Remove… (%1 on disk)</source>
+        <translation>削除…（ディスク使用量 %1）</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RunMessages</name>
@@ -12314,10 +12778,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>偶然ではないか</translation>
     </message>
     <message>
-        <source>Remove…</source>
-        <translation>削除…</translation>
-    </message>
-    <message>
         <source>Export model</source>
         <translation>モデルをエクスポート</translation>
     </message>
@@ -12330,10 +12790,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>シードを変えて、シミュレーションで繰り返します</translation>
     </message>
     <message>
-        <source>Remove the highlighted runs from the list and from the disk</source>
-        <translation>選択した実行を、一覧とディスクから削除します</translation>
-    </message>
-    <message>
         <source>Save the curves of the checked runs in one table</source>
         <translation>チェックした実行の曲線を、1つの表に保存します</translation>
     </message>
@@ -12342,24 +12798,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>チェックした実行のPC別の曲線を、1つの表に保存します</translation>
     </message>
     <message>
-        <source>The same in the %1 runs on these data: %2</source>
-        <translation>このデータの%1件に共通：%2</translation>
-    </message>
-    <message>
-        <source>The same in both: %1</source>
-        <translation>2件に共通：%1</translation>
-    </message>
-    <message>
-        <source>The same in all %1 runs: %2</source>
-        <translation>全%1件に共通：%2</translation>
-    </message>
-    <message>
-        <source>The runs take %1 on disk.</source>
-        <translation>ディスク使用量：%1</translation>
-    </message>
-    <message>
         <source>CSV per worker</source>
         <translation>PC別のCSV</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>エクスポート…</translation>
     </message>
 </context>
 <context>
@@ -12430,6 +12874,26 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>The target is reached once it has held on all test samples, before and after an exchange.</source>
         <translation>交換の前後ともテストデータ全体で目標を満たしたときに、到達とみなします。</translation>
+    </message>
+    <message>
+        <source>Missed defects</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>The charts have room for %1 runs. Select this one to draw it. An export has all checked runs.</source>
+        <translation>グラフに表示できる実行は%1件までです。この実行を表示するには、行を選択してください。エクスポートには、チェックしたすべての実行が含まれます。</translation>
+    </message>
+    <message>
+        <source>diverged</source>
+        <translation>発散</translation>
+    </message>
+    <message>
+        <source>The share of the time for which a worker waits for others.</source>
+        <translation>PCがほかのPCを待っていた時間の割合です。</translation>
     </message>
 </context>
 <context>
@@ -12575,6 +13039,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Evaluation and recording</source>
         <translation>評価と記録</translation>
+    </message>
+    <message>
+        <source>PCs</source>
+        <translation>PC</translation>
     </message>
 </context>
 <context>
@@ -13106,10 +13574,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Map of the workers</source>
         <translation>ネットワーク図</translation>
-    </message>
-    <message>
-        <source>Slow links: %1</source>
-        <translation>低速な回線：%1</translation>
     </message>
 </context>
 <context>

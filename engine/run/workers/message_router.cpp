@@ -76,6 +76,9 @@ bool MessageRouter::returnIfBackedUp(RoutedMessage& message, double nowS)
     if (!m_shared.network.isBackedUp(message.from, message.to, limit, nowS) || !reclaim(message, nowS)) {
         return false;
     }
+    if (m_shared.activeInterventions()->silenceBetween(message.from, message.to).exists()) {
+        return true;  // The link is down rather than full.
+    }
     Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     // A push that answers a state request has not counted as an attempt.
