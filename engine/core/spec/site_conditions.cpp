@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 
 namespace gossip {
 
@@ -44,7 +43,7 @@ std::vector<LocalizedText> linkWords(const SiteConditions& link, const SiteCondi
 /// Returns true if \p holds is true for one of the sites or the faults of \p scenario.
 bool anySiteOrFault(const Scenario& scenario, const auto& holds)
 {
-    return std::ranges::any_of(scenario.sites | std::views::values, holds) ||
+    return std::ranges::any_of(scenario.sites, [&holds](const auto& site) { return holds(site.second); }) ||
            std::ranges::any_of(scenario.interventions, holds);
 }
 

@@ -28,6 +28,7 @@ private Q_SLOTS:
     void stepsCompareAsTheirExplanationsClaim();
     void solutionsPassWhereTheStartingRulesFail();
     void ignoringOneWorkerDoesNotStopTheAttack();
+    void waitingForASiteForgetsNothing();
     void largeMovesBeatSmallOnesOfTheSamePull();
     void adaptiveExchangeIsSoonerButEndsLower();
 
@@ -129,6 +130,13 @@ void TestLessonAnswers::resultsAreAsTypicalAsTheLessonsState()
     }
 }
 
+void TestLessonAnswers::waitingForASiteForgetsNothing()
+{
+    for (const LessonMetrics& waiting : runChanged(6, "dropout", {"protocol.timeout_s=0"})) {
+        QCOMPARE_GT(waiting.at("accuracy_mean"), 0.99);
+    }
+}
+
 void TestLessonAnswers::formulasPredictTheResults_data()
 {
     QTest::addColumn<double>("predicted");
@@ -166,7 +174,6 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
     row("03-push-sum/weights", 0.1, "03-push-sum/middle");
     row("04-gossip/skewed", 0.2, "04-gossip/iid");
     row("04-gossip/skewed", 0.2, "04-gossip/often");
-    row("06-failures/dropout", 0.15, "06-failures/patient");
     row("07-settings/penalty", 0.0, "07-settings/push");
     row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the rest.
     row("05-waiting/gossip", 4.0, "05-waiting/allreduce");

@@ -510,8 +510,8 @@ void TestScenario::everyImportSettingIsRecorded()
             continue;
         }
         std::vector<std::string> values = key.info.choices;
-        values.insert(values.end(), {"2", R"(["class"])", "(a)", "[16, 32]", "[0, 0, 0.5, 0.5]", R"({"a": "b"})",
-                                     R"({"a": ["b"]})", R"({"a": 1})"});
+        values.insert(values.end(), {"2", "true", R"(["class"])", "(a)", "[16, 32]", "[0, 0, 0.5, 0.5]",
+                                     R"({"a": "b"})", R"({"a": ["b"]})", R"({"a": 1})"});
         bool isTried = false;
         for (const std::string& value : values) {
             const Result<Scenario> changed = parseScenario(json, {key.info.path + "=" + value});
