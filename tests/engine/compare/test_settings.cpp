@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/keys/keys.h"
 #include "tests/support/comparisons.h"
@@ -64,7 +65,12 @@ void TestSettings::aFileASettingAndAComparisonAgree()
         QCOMPARE(toJson(scenarioFrom(drawn.file, drawn.all())), expected);
         const Result<ComparisonPlan> plan = comparisonOf(drawn.file, {drawn.protocol}, drawn.values);
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-        QCOMPARE(toJson(plan->firstScenario), expected);
+        Scenario compared = scenarioFrom(drawn.editedFile());
+        const bool hasFaults = !compared.interventions.empty() || hasRandomFaults(compared);
+        if (hasFaults && compared.stop.targetAccuracy > 0.0) {  // See aComparisonWithFaultsGoesOnToItsEnd().
+            compared.evaluation.goal = std::exchange(compared.stop.targetAccuracy, 0.0);
+        }
+        QCOMPARE(toJson(plan->firstScenario), toJson(compared));
     }
 }
 
