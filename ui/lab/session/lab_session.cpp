@@ -395,7 +395,8 @@ std::vector<LabRunPtr> LabSession::drawnRuns() const
 {
     std::vector<LabRunPtr> drawn = checkedRuns();
     if (std::ssize(drawn) > kMaxDrawnRuns) {
-        std::ranges::stable_partition(drawn, [this](const LabRunPtr& run) { return run != m_history.selected(); });
+        std::stable_partition(drawn.begin(), drawn.end(),
+                              [this](const LabRunPtr& run) { return run != m_history.selected(); });
         drawn.erase(drawn.begin(), drawn.end() - kMaxDrawnRuns);
     }
     return drawn;
