@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/builtin/points.h"
 
-#include "datasets/tables/table_preprocessing.h"
 #include "engine/core/philox.h"
 
 #include <algorithm>
@@ -97,7 +96,7 @@ Result<Dataset> makePoints(const PointsSpec& spec)
     data.id = kPointsId;
     data.shape = kPointsShape;
     data.classNames = pointsClassNames();
-    data.preprocessing = toJson(TablePreprocessing{.columns = {{"x"}, {"y"}}});
+    data.preprocessing = {TablePreprocessing{.columns = {{"x"}, {"y"}}}};
     std::array<int, 2> pointsOfClass = {};
     for (const LabeledPoint& point : points) {
         const int numberInClass = ++pointsOfClass[std::size_t(point.label)];

@@ -3,7 +3,7 @@
 
 #include "datasets/images/image_sample.h"
 #include "datasets/io/fast_hash.h"
-#include "datasets/io/json_numbers.h"
+#include "engine/core/json/json_numbers.h"
 #include "engine/core/platform/standard_folders.h"
 
 #include <nlohmann/json.hpp>
@@ -95,7 +95,8 @@ std::string serializeCacheJson(const DecodedImages& images)
                          pixels.isDominated});
     }
     const std::array levels{images.levels.black, images.levels.white};
-    return nlohmann::json{{"preprocessing", images.preprocessing}, {"files", std::move(files)}, {"levels", levels}}
+    return nlohmann::json{
+        {"preprocessing", toJson(Preprocessing{images.preprocessing})}, {"files", std::move(files)}, {"levels", levels}}
         .dump();
 }
 
@@ -128,7 +129,8 @@ ImageMetadata parseCachedMetadata(const nlohmann::json& file)
 void parseCacheJson(const std::string& text, DecodedImages& images)
 {
     const nlohmann::json json = nlohmann::json::parse(text);
-    json.at("preprocessing").get_to(images.preprocessing);
+    const Preprocessing stored = parsePreprocessing(json.at("preprocessing").get<std::string>()).value();
+    images.preprocessing = std::get<ImagePreprocessing>(stored.settings);
     for (const nlohmann::json& file : json.at("files")) {
         images.metadata.push_back(parseCachedMetadata(file));
     }
@@ -273,7 +275,7 @@ std::optional<DecodedImages> readImageCache(const std::string& source, std::uint
             fs::last_write_time(path, fs::file_time_type::clock::now(), missing);
         }
         return images;
-    } catch (const nlohmann::json::exception&) {
+    } catch (const std::exception&) {
         return std::nullopt;
     }
 }

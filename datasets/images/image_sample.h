@@ -8,36 +8,11 @@
 #include "engine/learning/data/dataset.h"
 
 #include <cstdint>
-#include <set>
 #include <span>
-#include <string>
-#include <string_view>
 #include <vector>
 
 /// Converts a decoded image to a sample. Import, preview and prediction all use this code.
 namespace gossip::datasets {
-
-inline constexpr int kMaxSampleSide = 1024;  ///< In pixels.
-
-/// Returns true if the height and the width of \p shape are from 1 to kMaxSampleSide.
-inline bool hasValidSides(const ImageShape& shape)
-{
-    return shape.height > 0 && shape.height <= kMaxSampleSide && shape.width > 0 && shape.width <= kMaxSampleSide;
-}
-
-/// Settings that turn an image into a sample. Dataset::preprocessing stores them as JSON.
-struct ImagePreprocessing {
-    ImageShape shape;
-    ImportFit fit = ImportFit::pad;
-    PixelLevels levels;             ///< The values that are mapped to 0 and 255 in images of more than 8 bits.
-    std::set<PixelType> types;      ///< Those of the training images; empty if they are not known.
-    bool hasMissingPixels = false;  ///< True if a training image is known to have such pixels.
-    ImageArea crop = {};
-};
-
-std::string toJson(const ImagePreprocessing& preprocessing);
-/// Parses and validates untrusted JSON written by toJson().
-Result<ImagePreprocessing> parseImagePreprocessing(std::string_view json);
 
 /// Position and size of the image within the sample; the rest is padding.
 struct ImagePlacement {

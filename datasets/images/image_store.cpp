@@ -255,7 +255,7 @@ DecodedImages SampleCollector::finish()
     m_images.levels = m_preprocessing.levels;
     m_images.shape = m_preprocessing.shape;
     m_images.has16BitImages = !m_waiting.empty();
-    m_images.preprocessing = toJson(m_preprocessing);
+    m_images.preprocessing = m_preprocessing;
     return std::move(m_images);
 }
 

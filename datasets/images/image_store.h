@@ -29,10 +29,10 @@ struct DecodedImages {
     ImageShape shape;
     std::vector<ImageMetadata> metadata;  ///< One entry per file.
     std::vector<std::uint8_t> pixels;     ///< files × C × H × W, planar; zeros for rejected files.
-    std::string preprocessing;            ///< See Dataset::preprocessing.
-    LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
-    bool has16BitImages = false;          ///< True if any image has more than 8 bits. Only then are the levels valid.
-    PixelLevels levels = {};              ///< The values that have become black and white in those images.
+    ImagePreprocessing preprocessing;
+    LocalizedText cacheWarning = {};  ///< Why the result could not be cached; empty if there is nothing to report.
+    bool has16BitImages = false;      ///< True if any image has more than 8 bits. Only then are the levels valid.
+    PixelLevels levels = {};          ///< The values that have become black and white in those images.
 };
 
 /// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported

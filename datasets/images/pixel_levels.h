@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/import_spec.h"
+#include "engine/learning/data/preprocessing.h"
 
 #include <limits>
 #include <optional>
@@ -11,15 +12,6 @@
 
 /// Chooses the values that become black and white in images of more than 8 bits.
 namespace gossip::datasets {
-
-/// A range of pixel values, in the units of the files.
-struct PixelLevels {
-    double black = 0.0;
-    double white = 65535.0;
-    bool operator==(const PixelLevels&) const = default;
-
-    [[nodiscard]] double width() const { return white - black; }
-};
 
 /// Formats a pixel value for a message.
 std::string formatPixelValue(double value);

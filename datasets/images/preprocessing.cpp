@@ -2,83 +2,14 @@
 #include "datasets/images/preprocessing.h"
 
 #include "datasets/images/image_sample.h"
-#include "datasets/io/json_numbers.h"
 #include "engine/core/spec/import_spec.h"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <numeric>
 
 namespace gossip::datasets {
 namespace {
-
-template <class E>
-std::optional<E> enumeratorIn(const nlohmann::json& name)
-{
-    if (!name.is_string()) {
-        return std::nullopt;
-    }
-    return enumFromName<E>(name.get<std::string>());
-}
-
-/// Whole numbers are written without a decimal point.
-nlohmann::json levelToJson(double level)
-{
-    if (level == std::round(level)) {
-        return std::llround(level);
-    }
-    return level;
-}
-
-nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
-{
-    nlohmann::json document{{"kind", "images"},
-                            {"height", settings.shape.height},
-                            {"width", settings.shape.width},
-                            {"colour", settings.shape.channels == 1 ? "grey" : "rgb"},
-                            {"fit", nameOf(settings.fit)},
-                            {"range", {levelToJson(settings.levels.black), levelToJson(settings.levels.white)}}};
-    for (const PixelType type : settings.types) {
-        document["pixel_types"].push_back(nameOf(type));
-    }
-    if (settings.hasMissingPixels) {
-        document["missing_pixels"] = true;
-    }
-    if (const ImageArea& crop = settings.crop; !crop.isWhole()) {
-        document["crop"] = {crop.left, crop.top, crop.right, crop.bottom};
-    }
-    return document;
-}
-
-bool isValidImagePreprocessing(const ImagePreprocessing& settings)
-{
-    const auto [black, white] = settings.levels;
-    const bool hasValidLevels = -kMaxPixelValue <= black && black < white && white <= kMaxPixelValue;
-    return hasValidSides(settings.shape) && hasValidLevels && settings.crop.isValid();
-}
-
-/// Throws if a field is missing or has the wrong type.
-ImagePreprocessing imagePreprocessingFromJson(const nlohmann::json& document)
-{
-    ImagePreprocessing settings;
-    settings.shape.channels = document.at("colour") == "rgb" ? 3 : 1;
-    settings.shape.height = int(jsonUnsigned(document.at("height")));
-    settings.shape.width = int(jsonUnsigned(document.at("width")));
-    settings.fit = enumeratorIn<ImportFit>(document.at("fit")).value_or(settings.fit);
-    settings.levels = {document.at("range").at(0).get<double>(), document.at("range").at(1).get<double>()};
-    for (const nlohmann::json& name : document.value("pixel_types", nlohmann::json::array())) {
-        if (const std::optional<PixelType> type = enumeratorIn<PixelType>(name)) {
-            settings.types.insert(*type);
-        }
-    }
-    settings.hasMissingPixels = document.value("missing_pixels", false);
-    const auto [left, top, right, bottom] = document.value("crop", std::array{0.0, 0.0, 1.0, 1.0});
-    settings.crop = {left, top, right, bottom};
-    return settings;
-}
 
 /// Returns true if the image's bit depth is not one that the model was trained on.
 bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& settings)
@@ -262,30 +193,10 @@ LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePr
 
 }  // namespace
 
-std::string toJson(const ImagePreprocessing& preprocessing)
+Result<std::vector<std::uint8_t>> applyPreprocessing(const ImagePreprocessing& settings,
+                                                     std::span<const std::uint8_t> file, LocalizedText* warning,
+                                                     const TrainingBrightness& usual, std::uint64_t* contentHash)
 {
-    return imagePreprocessingToJson(preprocessing).dump();
-}
-
-Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
-{
-    try {
-        const nlohmann::json document = nlohmann::json::parse(text);
-        // The settings must serialize to the same document, which rejects unknown, misspelled and rounded values.
-        const ImagePreprocessing settings = imagePreprocessingFromJson(document);
-        if (isValidImagePreprocessing(settings) && imagePreprocessingToJson(settings) == document) {
-            return settings;
-        }
-    } catch (const nlohmann::json::exception&) {  // Reported below.
-    }
-    return error(GOSSIP_TEXT("The image preprocessing is stored in a format that this version cannot read"));
-}
-
-Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,
-                                                     LocalizedText* warning, const TrainingBrightness& usual,
-                                                     std::uint64_t* contentHash)
-{
-    GOSSIP_TRY_ASSIGN(const ImagePreprocessing settings, parseImagePreprocessing(preprocessing));
     GOSSIP_TRY_ASSIGN(const ProcessedImage processed,
                       processImage(file, {settings.shape.height, settings.shape.width}, settings.fit, settings.crop));
     std::vector<std::uint8_t> sample(settings.shape.size());
@@ -301,14 +212,6 @@ Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocess
         }
     }
     return sample;
-}
-
-std::string defaultPreprocessing(const ImageShape& shape)
-{
-    ImagePreprocessing settings;
-    settings.shape = shape;
-    settings.types = {PixelType::uint8};
-    return toJson(settings);
 }
 
 }  // namespace gossip::datasets

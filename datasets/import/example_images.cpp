@@ -36,8 +36,8 @@ std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<con
                                        const ImageArea& crop)
 {
     std::vector<ExampleImage> examples(samples.size());
-    const Result<ImagePreprocessing> preprocessing = parseImagePreprocessing(result.data->preprocessing);
-    if (!result.files || !preprocessing) {
+    const ImagePreprocessing* preprocessing = result.data->preprocessing.images();
+    if (!result.files || preprocessing == nullptr) {
         return examples;
     }
     std::vector<std::size_t> wanted(samples.begin(), samples.end());

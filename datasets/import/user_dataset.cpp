@@ -65,7 +65,7 @@ void copyPixels(Dataset& data, const DecodedImages& decoded, std::span<const Sam
         }
     }
     data.shape = decoded.shape;
-    data.preprocessing = decoded.preprocessing;
+    data.preprocessing = {decoded.preprocessing};
     data.has16BitImages = decoded.has16BitImages;
 }
 

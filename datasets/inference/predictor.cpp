@@ -99,10 +99,7 @@ LocalizedText checkNotBlank(const Bytes& pixels, const ModelFile& model)
 
 Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
 {
-    std::string preprocessing = model.preprocessing();
-    if (preprocessing.empty()) {
-        preprocessing = defaultPreprocessing(model.shape());
-    }
+    const ImagePreprocessing preprocessing = model.description().imagePreprocessing();
     LocalizedText warning;
     std::uint64_t hash = 0;
     GOSSIP_TRY_ASSIGN(Bytes pixels,
@@ -125,11 +122,16 @@ Result<PreparedRows> prepareImageOrTable(const Bytes& content, const std::string
         return prepareImage(content, model);
     }
     const TrainedModel& description = model.description();
+    const TablePreprocessing* columns = description.preprocessing.table();
+    if (columns == nullptr) {
+        return error(GOSSIP_TEXT(
+            "The model has no valid column information; it was not trained on a table, or has been modified"));
+    }
     InputStatistics training{.mean = model.mean(), .deviation = model.deviation(), .sites = description.sites()};
     if (description.calibration) {
         training.site = description.calibration->site;
     }
-    return applyTablePreprocessing(description.preprocessing, content, name, training);
+    return applyTablePreprocessing(*columns, content, name, training);
 }
 
 /// Buffers predictions from several threads and releases them in file order.

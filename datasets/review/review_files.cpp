@@ -17,7 +17,7 @@ namespace {
 /// Decodes an image in its own shape, with at most \p side pixels a side, if its hash still is \p content.
 /// \param preprocessing  Gives the value range of images of more than 8 bits.
 ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::uint64_t content,
-                                      datasets::ImagePreprocessing preprocessing, int side)
+                                      ImagePreprocessing preprocessing, int side)
 {
     const auto header = datasets::ImageDecoder::open(file);
     // This size stays only if the header is unreadable. Decoding then fails too, and the file counts as changed.
@@ -112,7 +112,7 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         sources.resize(predictor.fileCount(), path);
     }
     const std::vector<datasets::View> views = predictor.views();
-    result.predictions.preprocessing = compiled->preprocessing();
+    result.predictions.preprocessing = compiled->description().preprocessing;
     const auto collect = [&](const datasets::SamplePrediction& each) {
         const auto isNamed = [&](const StudyModel& other) { return study.data.sites[other.site].name == each.site; };
         const auto named = std::ranges::find_if(models, isNamed);
@@ -223,8 +223,8 @@ ReviewImages::ReviewImages(const Review& review) : m_preprocessing(review.predic
 void ReviewImages::read(std::vector<std::size_t> indices, int side,
                         const std::function<bool(std::size_t, Original)>& receive) const
 {
-    const Result<datasets::ImagePreprocessing> parsed = datasets::parseImagePreprocessing(m_preprocessing);
-    const datasets::ImagePreprocessing preprocessing = parsed ? *parsed : datasets::ImagePreprocessing();
+    const ImagePreprocessing* stored = m_preprocessing.images();
+    const ImagePreprocessing preprocessing = stored != nullptr ? *stored : ImagePreprocessing();
     const auto decode = [&](std::size_t i, const Result<std::vector<std::uint8_t>>& file) {
         if (!file) {
             return receive(i, {.state = Original::State::missing});

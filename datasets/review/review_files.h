@@ -53,7 +53,7 @@ public:
 private:
     std::shared_future<std::shared_ptr<const datasets::ImageFiles>> m_files;
     std::vector<std::uint64_t> m_contents;
-    std::string m_preprocessing;
+    Preprocessing m_preprocessing;
 };
 
 }  // namespace gossip

@@ -181,11 +181,11 @@ void appendEncodedRows(LabeledSamples& set, const std::vector<std::size_t>& want
         const std::size_t firstValue = set.values.size();
         for (std::size_t i = 0; i < features.size(); ++i) {
             const FeatureColumn& feature = encoding.columns[i];
-            const std::optional<double> value = feature.read(rows.cell(row, features[i]), decimal);
+            const std::optional<double> value = readCell(feature, rows.cell(row, features[i]), decimal);
             if (feature.isNumeric() && !value) {
                 origin.imputedInputs.push_back(std::uint32_t(set.values.size() - firstValue));
             }
-            feature.encode(value, set.values);
+            encodeCell(feature, value, set.values);
             if (features[i] == product) {
                 origin.product = std::uint16_t(value.value_or(feature.usual));
             }
@@ -207,7 +207,7 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
     appendEncodedRows(data.validation, rowsInSplit(samples, Split::validation), rows, roles, options, encoding);
     appendEncodedRows(data.test, rowsInSplit(samples, Split::test), rows, roles, options, encoding);
     data.shape = {int(encoding.width()), 1, 1};
-    data.preprocessing = toJson(encoding);
+    data.preprocessing = {encoding};
     data.labelColumn = rows.columns()[*roles.find(Column::Role::label)];
     return {};
 }

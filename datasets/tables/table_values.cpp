@@ -173,7 +173,7 @@ private:
             return 0;
         }
         const std::size_t place = *m_table.columnNamed(column->name);
-        const std::optional<double> value = column->read(m_table.cell(row, place), {});
+        const std::optional<double> value = readCell(*column, m_table.cell(row, place), {});
         const auto product = std::uint16_t(value.value_or(column->usual));
         if (!value || !site.scaling.has(product)) {
             report({GOSSIP_TEXT("\"%1\" is \"%2\", a product whose nominal values are not known here")}, row, place);
@@ -188,12 +188,12 @@ private:
         for (std::size_t i = 0; i < m_places.size(); ++i) {
             const FeatureColumn& column = m_encoding.columns[i];
             const std::string_view cell = m_table.cell(row, m_places[i]);
-            const std::optional<double> value = column.read(cell, m_table.format.decimal);
+            const std::optional<double> value = readCell(column, cell, m_table.format.decimal);
             const std::size_t input = values.size() - start;
             if (const std::optional<CellProblem> problem = findCellProblem(column, cell, value, statistics, input)) {
                 report(*problem, row, m_places[i]);
             }
-            column.encode(value, values);
+            encodeCell(column, value, values);
             // For a study's model, the mean of the row's own site and product replaces a missing number.
             const bool isMissingNumber = column.isNumeric() && !value;
             if (isMissingNumber && !m_rows.sites.empty() && input < statistics.mean.size()) {
@@ -210,10 +210,9 @@ private:
 
 }  // namespace
 
-Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
+Result<PreparedRows> applyTablePreprocessing(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
                                              const std::string& source, const InputStatistics& training)
 {
-    GOSSIP_TRY_ASSIGN(const TablePreprocessing encoding, parseTablePreprocessing(preprocessing));
     GOSSIP_TRY_ASSIGN(const CsvTable table, readForPrediction(encoding, bytes, source));
     GOSSIP_TRY_ASSIGN(const std::vector<std::size_t> places, findFeatureColumns(encoding, table));
     if (table.rowCount() == 0) {

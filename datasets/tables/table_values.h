@@ -42,10 +42,9 @@ struct PreparedRows {
 /// proposed anew, as by readCsv(), and columns are matched by name. A row is rejected if it has the wrong number of
 /// cells, text in a numeric column or an error code. A missing value, an unknown site, product or category, or a number
 /// far out of range gives a warning. Fails if the file cannot be read or lacks a column.
-/// \param preprocessing  See Dataset::preprocessing; untrusted.
 /// \param source  Name of the table in error messages.
 /// \param training  Without it, ranges are not checked.
-Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
+Result<PreparedRows> applyTablePreprocessing(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
                                              const std::string& source, const InputStatistics& training = {});
 
 }  // namespace gossip::datasets

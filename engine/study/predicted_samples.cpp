@@ -49,6 +49,17 @@ void PredictedSample::serialize(Archive& archive)
     archive.sequence(warning.arguments, [&archive](TextArgument& each) { archive(each.text, each.isTranslatable); });
 }
 
+void PredictedSamples::serialize(Archive& archive)
+{
+    std::string json = toJson(preprocessing);
+    archive(json, samples);
+    if (archive.isLoading()) {
+        const std::optional<Preprocessing> stored = parsePreprocessing(json);
+        archive.require(stored.has_value());
+        preprocessing = stored.value_or(Preprocessing());
+    }
+}
+
 std::string goodClassOf(const StudyData& data)
 {
     return data.goodClass ? data.classes[std::size_t(*data.goodClass)] : std::string();

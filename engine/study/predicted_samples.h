@@ -32,10 +32,10 @@ struct PredictedSample {
 };
 
 struct PredictedSamples {
-    std::string preprocessing;  ///< See Dataset::preprocessing.
+    Preprocessing preprocessing;
     std::vector<PredictedSample> samples;
 
-    void serialize(Archive& archive) { archive(preprocessing, samples); }
+    void serialize(Archive& archive);
 };
 
 /// What became of a part. Without a good class, it is found if its class is right, and otherwise missed.

@@ -29,7 +29,7 @@ std::vector<QByteArray> fuzz::seeds()
     images.metadata[1].rejection = error("%1 is no image", {"b.png"}).message;
     images.metadata[2].pixels.isClipped = true;
     images.pixels.resize(12, 7);
-    images.preprocessing = "{}";
+    images.preprocessing = defaultPreprocessing(images.shape);
     must(bool(datasets::writeImageCache(kSource, 7, images)));
     QFile file(cacheFilePath());
     must(file.open(QIODevice::ReadOnly));

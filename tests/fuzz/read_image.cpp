@@ -35,9 +35,8 @@ std::vector<QByteArray> fuzz::seeds()
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    static const std::string how = datasets::defaultPreprocessing({3, 16, 16});
-    static const std::string deep =
-        R"({"kind":"images","height":16,"width":16,"colour":"rgb","fit":"pad","range":[-0.5,4095]})";
+    static const ImagePreprocessing how = defaultPreprocessing({3, 16, 16});
+    static const ImagePreprocessing deep{.shape = {3, 16, 16}, .levels = {-0.5, 4095}};
     LocalizedText warning;
     const auto sample = datasets::applyPreprocessing(size % 2 == 0 ? how : deep, {data, size}, &warning);
     if (sample) {

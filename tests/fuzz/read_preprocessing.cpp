@@ -16,8 +16,9 @@ constexpr std::string_view kTable = "length,place,class\n1.5,north,ok\n2,south,n
 std::vector<QByteArray> fuzz::seeds()
 {
     return {
-        QByteArray::fromStdString(test::trainingSetFromTable(QByteArray(kTable.data(), kTable.size())).preprocessing),
-        QByteArray::fromStdString(datasets::defaultPreprocessing({3, 4, 4})),
+        QByteArray::fromStdString(
+            toJson(test::trainingSetFromTable(QByteArray(kTable.data(), kTable.size())).preprocessing)),
+        QByteArray::fromStdString(toJson(Preprocessing{defaultPreprocessing({3, 4, 4})})),
         R"({"kind":"images","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})",
         R"({"kind":"images","height":4,"width":5,"colour":"rgb","fit":"pad","range":[-0.5,2],"pixel_types":["float"]})"};
 }
@@ -25,12 +26,17 @@ std::vector<QByteArray> fuzz::seeds()
 /// Parses the preprocessing description of a model file and applies it to one image and one table.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    const std::string_view how(reinterpret_cast<const char*>(data), size);
+    const Preprocessing how = parsePreprocessing({reinterpret_cast<const char*>(data), size}).value_or(Preprocessing());
     static const std::string image = "P5 4 4 4095 " + std::string(32, '\5');
-    if (const auto sample = datasets::applyPreprocessing(how, bytesOf(image)); !sample) {
-        fuzz::mustBeOneSentence(sample.error().message);
+    if (how.images() != nullptr) {
+        if (const auto sample = datasets::applyPreprocessing(*how.images(), bytesOf(image)); !sample) {
+            fuzz::mustBeOneSentence(sample.error().message);
+        }
     }
-    const auto rows = datasets::applyTablePreprocessing(how, bytesOf(kTable), "a.csv");
+    if (how.table() == nullptr) {
+        return 0;
+    }
+    const auto rows = datasets::applyTablePreprocessing(*how.table(), bytesOf(kTable), "a.csv");
     if (rows) {
         const LabeledSamples& samples = rows->samples;
         fuzz::must(samples.count() > 0 && samples.count() == rows->rowNumbers.size() &&

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/learning/data/preprocessing.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -14,8 +15,6 @@ namespace gossip::datasets {
 
 /// Limits on the size of a table. Larger tables are rejected.
 inline constexpr std::size_t kMaxCsvBytes = std::size_t{1} << 30U;
-inline constexpr std::size_t kMaxCsvRows = 1'048'576;  ///< The row limit of spreadsheets.
-inline constexpr std::size_t kMaxCsvColumns = 4096;
 inline constexpr std::size_t kMaxCsvCells = 100'000'000;
 inline constexpr std::size_t kMaxCsvCellBytes = 65536;
 

@@ -3,6 +3,7 @@
 
 #include "engine/core/spec/dataset_spec.h"
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/spec/image_area.h"
 
 #include <array>
 #include <cstddef>
@@ -18,8 +19,6 @@ namespace gossip {
 inline constexpr std::size_t kMaxPartPatternLength = 200;
 
 enum class ImportColor { automatic, gray, rgb };
-/// How an image gets the aspect ratio of the samples: by adding a border, by distortion or by cutting off its edges.
-enum class ImportFit { pad, stretch, cut };
 enum class ImportRange { automatic, full };
 enum class MissingValues { fill, drop };
 /// What the folders at one depth stand for. `label` is the class; the images of a `part` stay in one split.
@@ -46,22 +45,6 @@ inline constexpr const char* kNone = "(none)";
 inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
 /// In a list of ImportSpec::categories, this stands for all values that are not listed.
 inline constexpr const char* kOtherCategories = "*";
-
-/// A rectangle of an upright image, in fractions of its width and height, so that it fits images of any size.
-struct ImageArea {
-    double left = 0.0;
-    double top = 0.0;
-    double right = 1.0;
-    double bottom = 1.0;
-
-    bool operator==(const ImageArea&) const = default;
-    [[nodiscard]] bool isWhole() const { return *this == ImageArea(); }
-    /// Returns true if the rectangle lies within the image and is not empty.
-    [[nodiscard]] bool isValid() const
-    {
-        return 0.0 <= left && left < right && right <= 1.0 && 0.0 <= top && top < bottom && bottom <= 1.0;
-    }
-};
 
 /// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
 ///

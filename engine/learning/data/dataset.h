@@ -2,6 +2,8 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/learning/data/image_shape.h"
+#include "engine/learning/data/preprocessing.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -17,16 +19,6 @@
 namespace gossip {
 
 struct Backbone;
-
-/// The shape of one image: channels × height × width.
-struct ImageShape {
-    int channels = 1;
-    int height = 28;
-    int width = 28;
-
-    [[nodiscard]] std::size_t size() const { return std::size_t(channels) * std::size_t(height) * std::size_t(width); }
-    bool operator==(const ImageShape&) const = default;
-};
 
 namespace data {
 
@@ -169,9 +161,7 @@ struct Dataset {
     LabeledSamples test;
     LabeledSamples validation = {};            ///< Used for model selection. Empty unless the split requests it.
     std::vector<std::string> groupNames = {};  ///< User datasets only: the sites that the samples come from.
-    /// User datasets only: JSON that describes how a file is converted to a sample. It is stored in the run folder and
-    /// in exported models.
-    std::string preprocessing = {};
+    Preprocessing preprocessing = {};          ///< It is stored in the run folder and in exported models.
     /// User datasets only: the size of the source files of the training and validation samples. A row of a table counts
     /// as an equal share of its file.
     std::uint64_t sourceBytes = 0;

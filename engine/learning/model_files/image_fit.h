@@ -7,8 +7,6 @@
 
 namespace gossip {
 
-enum class ImportFit;
-
 /// The rows or the columns that a crop keeps, as fractions of the image.
 struct CropRange {
     double from = 0.0;
@@ -25,8 +23,7 @@ struct ImageFit {
     CropRange columns = {};
 };
 
-/// Reads the settings from TrainedModel::preprocessing, which may come from an untrusted file. Returns nullopt unless
-/// they are valid and all training images are known to have had 8 bits.
+/// Returns nullopt unless all training images are known to have had 8 bits.
 std::optional<ImageFit> imageFitOf(const TrainedModel& model);
 
 }  // namespace gossip

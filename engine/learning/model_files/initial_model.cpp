@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/initial_model.h"
 
+#include "engine/core/spec/import_spec.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
@@ -17,10 +18,10 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <iterator>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <system_error>
@@ -140,84 +141,61 @@ Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::ve
                  {path});
 }
 
-/// \param trained, current  Dataset::preprocessing of the model and of this run.
-Result<void> checkSameImages(const nlohmann::json& trained, const nlohmann::json& current, const std::string& path)
+Result<void> checkSameImages(const ImagePreprocessing& trained, const ImagePreprocessing& current,
+                             const std::string& path)
 {
-    if (trained.at("colour") != current.at("colour")) {
-        return needsSetting(path, "dataset.import.color", trained.at("colour") == "rgb" ? "rgb" : "gray");
+    if (trained.shape.channels != current.shape.channels) {
+        return needsSetting(path, "dataset.import.color", trained.shape.channels == 3 ? "rgb" : "gray");
     }
-    if (trained.at("height") != current.at("height") || trained.at("width") != current.at("width")) {
-        const std::array size{trained.at("height").get<int>(), trained.at("width").get<int>()};
-        return needsSetting(path, "dataset.import.size", nlohmann::json(size).dump());
+    if (trained.shape != current.shape) {
+        return needsSetting(path, "dataset.import.size",
+                            nlohmann::json{trained.shape.height, trained.shape.width}.dump());
     }
-    if (trained.at("fit") != current.at("fit")) {
-        return needsSetting(path, "dataset.import.fit", trained.at("fit").get<std::string>());
+    if (trained.fit != current.fit) {
+        return needsSetting(path, "dataset.import.fit", nameOf(trained.fit));
     }
-    const auto cropOf = [](const nlohmann::json& settings) {
-        return settings.value("crop", nlohmann::json{0, 0, 1, 1});
-    };
-    if (cropOf(trained) != cropOf(current)) {
-        return needsSetting(path, "dataset.import.crop", cropOf(trained).dump());
+    if (trained.crop != current.crop) {
+        const auto [left, top, right, bottom] = trained.crop;
+        const std::string crop = trained.crop.isWhole() ? "[0,0,1,1]" : nlohmann::json{left, top, right, bottom}.dump();
+        return needsSetting(path, "dataset.import.crop", crop);
     }
     // The range has no effect on 8-bit images, so it may differ if either dataset has only those.
-    const auto usesRange = [](const nlohmann::json& settings) {
-        return !settings.contains("pixel_types") || settings.at("pixel_types") != nlohmann::json::array({"uint8"});
-    };
-    if (usesRange(trained) && usesRange(current) && trained.at("range") != current.at("range")) {
-        const auto range = trained.at("range").get<std::array<double, 2>>();
-        return needsSetting(path, "dataset.import.pixel_range", nlohmann::json(range).dump());
+    if (!trained.hasOnly8Bits() && !current.hasOnly8Bits() && trained.levels != current.levels) {
+        return needsSetting(path, "dataset.import.pixel_range",
+                            nlohmann::json{trained.levels.black, trained.levels.white}.dump());
     }
     return {};
 }
 
 /// Checks that every input of a table keeps its meaning. A column's offset follows from the data, so \p mean is shifted
 /// to make up for a new one: the input is value − offset, and value − offset − mean must stay the same.
-Result<void> matchColumns(const nlohmann::json& trained, const nlohmann::json& current, std::vector<float>& mean,
-                          const std::string& path)
+Result<void> matchColumns(const std::vector<FeatureColumn>& trained, const std::vector<FeatureColumn>& current,
+                          std::vector<float>& mean, const std::string& path)
 {
-    using Names = std::vector<std::string>;
-    const auto namesOf = [](const nlohmann::json& columns) {
-        Names names;
-        for (const nlohmann::json& column : columns) {
-            names.push_back(column.at("name").get<std::string>());
-        }
-        return names;
-    };
-    if (namesOf(trained) != namesOf(current)) {
-        return needsSetting(path, "dataset.import.columns", nlohmann::json(namesOf(trained)).dump());
+    if (!std::ranges::equal(trained, current, {}, &FeatureColumn::name, &FeatureColumn::name)) {
+        nlohmann::json names;
+        std::ranges::transform(trained, std::back_inserter(names), &FeatureColumn::name);
+        return needsSetting(path, "dataset.import.columns", names.dump());
     }
     std::size_t input = 0;
-    for (std::size_t i = 0; i < current.size(); ++i) {
-        const nlohmann::json& before = trained.at(i);
-        const nlohmann::json& column = current.at(i);
-        const auto name = column.at("name").get<std::string>();
-        const Names categories = before.value("categories", Names());
-        const bool hasOthers = before.value("others", false);
-        if (!categories.empty() &&
-            (categories != column.value("categories", Names()) || hasOthers != column.value("others", false))) {
+    for (const auto& [before, column] : std::views::zip(trained, current)) {
+        if (!before.isNumeric() && (before.categories != column.categories || before.hasOthers != column.hasOthers)) {
             nlohmann::json setting;
-            setting[name] = categories;
-            if (hasOthers) {
-                setting[name].push_back("*");  // This entry stands for all other categories.
+            setting[column.name] = before.categories;
+            if (before.hasOthers) {
+                setting[column.name].push_back(kOtherCategories);
             }
             return needsSetting(path, "dataset.import.categories", setting.dump());
         }
-        if (categories.empty() && column.contains("categories")) {
+        if (before.isNumeric() && !column.isNumeric()) {
             return error(GOSSIP_TEXT("model.init: %1 was trained on numbers in the column %2. Write them as in the "
                                      "earlier table, or remove model.init."),
-                         {path, shownSetting(name)});
+                         {path, shownSetting(column.name)});
         }
         if (input < mean.size()) {
-            mean[input] = float(double(mean[input]) + (before.value("offset", 0.0) - column.value("offset", 0.0)));
+            mean[input] = float(double(mean[input]) + (before.offset - column.offset));
         }
-        if (categories.empty()) {
-            ++input;
-            continue;
-        }
-        input += categories.size();
-        if (hasOthers) {
-            ++input;
-        }
+        input += before.width();
     }
     return {};
 }
@@ -234,18 +212,12 @@ Result<data::Standardization> keptStandardization(const TrainedModel& model, con
     if ((model.table() != nullptr) != isTable(dataset)) {
         return otherData;
     }
-    try {
-        if (!model.preprocessing.empty() && !dataset.preprocessing.empty()) {
-            const nlohmann::json trained = nlohmann::json::parse(model.preprocessing);
-            const nlohmann::json current = nlohmann::json::parse(dataset.preprocessing);
-            if (model.table() != nullptr) {
-                GOSSIP_TRY(matchColumns(trained.at("columns"), current.at("columns"), scaling.mean, path));
-            } else {
-                GOSSIP_TRY(checkSameImages(trained, current, path));
-            }
-        }
-    } catch (const nlohmann::json::exception&) {
-        return otherData;
+    const Preprocessing& trained = model.preprocessing;
+    const Preprocessing& current = dataset.preprocessing;
+    if (trained.table() != nullptr && current.table() != nullptr) {
+        GOSSIP_TRY(matchColumns(trained.table()->columns, current.table()->columns, scaling.mean, path));
+    } else if (trained.images() != nullptr && current.images() != nullptr) {
+        GOSSIP_TRY(checkSameImages(*trained.images(), *current.images(), path));
     }
     if (model.sampleShape() != dataset.shape || int(scaling.mean.size()) != dataset.modelInputs().shape.channels) {
         return otherData;

@@ -10,7 +10,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <cstddef>
 #include <numeric>
@@ -37,32 +36,33 @@ Description describePixelLevel(double level)
     return level;
 }
 
-/// \param stored  Dataset::preprocessing. It is empty for built-in datasets, whose models take padded images.
-Description describeImagePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
+Description describeImagePreprocessing(const TrainedModel& model)
 {
+    const ImagePreprocessing stored = model.imagePreprocessing();
     const ImageShape shape = model.sampleShape();
     const auto average = [](const std::vector<float>& values) {
         return std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
     };
     const data::Standardization& pixels = model.sampleStatistics();
-    const auto range = stored.value("range", std::array{0.0, 65535.0});
-    Names pixelTypes{"uint8"};
-    if (!model.preprocessing.empty()) {
-        pixelTypes = stored.value("pixel_types", Names());
+    const auto [left, top, right, bottom] = stored.crop;
+    const auto [black, white] = stored.levels;
+    Names pixelTypes;
+    for (const PixelType type : stored.types) {
+        pixelTypes.emplace_back(nameOf(type));
     }
     return {
         {"kind", "image"},
         {"height", shape.height},
         {"width", shape.width},
         {"color", shape.channels == 1 ? "gray" : "rgb"},
-        {"crop", stored.value("crop", std::array{0.0, 0.0, 1.0, 1.0})},
-        {"fit", stored.value("fit", "pad")},
-        {"range_16_bit", Description::array({describePixelLevel(range[0]), describePixelLevel(range[1])})},
+        {"crop", {left, top, right, bottom}},
+        {"fit", nameOf(stored.fit)},
+        {"range_16_bit", Description::array({describePixelLevel(black), describePixelLevel(white)})},
         {"brightness", {{"mean", average(pixels.mean)}, {"deviation", average(pixels.deviation)}}},
         {"channels", {{"mean", pixels.mean}, {"deviation", pixels.deviation}}},
         {"least_contrast", pixels.leastContrast},
         {"pixel_types", pixelTypes},
-        {"missing_pixels", stored.value("missing_pixels", false)},
+        {"missing_pixels", stored.hasMissingPixels},
         {"steps",
          {"Apply the EXIF orientation, and composite transparent pixels over white.",
           "Cut out crop: left, top, right and bottom are fractions of the width and height, rounded to whole pixels.",
@@ -75,21 +75,19 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
 }
 
 /// \param input  The index of the column's first model input.
-Description describeColumn(const nlohmann::json& stored, const TrainedModel& model, std::size_t input)
+Description describeColumn(const FeatureColumn& stored, const TrainedModel& model, std::size_t input)
 {
-    Description column{{"name", stored.at("name").get<std::string>()}};
-    // "usual" stands in for an empty cell. In a column with categories, it is the index of a category.
-    const auto fill = stored.at("usual").get<double>();
-    if (stored.contains("categories")) {
-        column["categories"] = stored.at("categories").get<std::vector<std::string>>();
-        column["other"] = stored.at("others").get<bool>();
-        column["fill"] = std::lround(fill);
+    Description column{{"name", stored.name}};
+    if (!stored.isNumeric()) {
+        column["categories"] = stored.categories;
+        column["other"] = stored.hasOthers;
+        column["fill"] = std::lround(stored.usual);
     } else {
-        column["fill"] = fill;
-        column["offset"] = stored.value("offset", 0.0);
+        column["fill"] = stored.usual;
+        column["offset"] = stored.offset;
         const data::Standardization& statistics = model.sampleStatistics();
         if (input < statistics.mean.size()) {
-            column["mean"] = stored.value("offset", 0.0) + double(statistics.mean[input]);
+            column["mean"] = stored.offset + double(statistics.mean[input]);
             column["deviation"] = statistics.deviation[input];
         }
     }
@@ -130,32 +128,21 @@ Description describeSiteScaling(const TrainedModel& model)
     return sites;
 }
 
-/// Returns how many inputs of the model a column of Dataset::preprocessing fills.
-std::size_t inputCountOfColumn(const nlohmann::json& column)
-{
-    if (!column.contains("categories")) {
-        return 1;
-    }
-    const std::size_t categories = column["categories"].size();
-    const bool hasOthers = column.value("others", false);
-    return hasOthers ? categories + 1 : categories;
-}
-
-Description describeTablePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
+Description describeTablePreprocessing(const TablePreprocessing& stored, const TrainedModel& model)
 {
     Description columns = Description::array();
     std::size_t input = 0;
-    for (const nlohmann::json& column : stored.at("columns")) {
+    for (const FeatureColumn& column : stored.columns) {
         columns.push_back(describeColumn(column, model, input));
-        input += inputCountOfColumn(column);
+        input += column.width();
     }
     return {
         {"kind", "table"},
-        {"decimal", stored.value("decimal", ".")},
-        {"header_row", std::lround(stored.value("header_row", 1.0))},
+        {"decimal", stored.decimal},
+        {"header_row", stored.headerRow},
         {"columns", std::move(columns)},
-        {"site_column", stored.value("site_column", "")},
-        {"product_column", stored.value("product_column", "")},
+        {"site_column", stored.siteColumn},
+        {"product_column", stored.productColumn},
         {"scaling", model.repeatsRows() ? describeSiteScaling(model) : Description::object()},
         {"takes_scaling", takesScaling(model)},
         {"steps",
@@ -177,18 +164,16 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
           "If takes_scaling is true, pass both lists as the inputs mean and deviation. Products require this."}}};
 }
 
-/// Returns null if the model's preprocessing, which may come from an untrusted file, cannot be read.
+/// Returns null for a table whose columns are not known.
 Description describePreprocessing(const TrainedModel& model)
 {
-    try {
-        const nlohmann::json stored = nlohmann::json::parse(model.preprocessing.empty() ? "{}" : model.preprocessing);
-        if (model.table() != nullptr) {
-            return describeTablePreprocessing(stored, model);
-        }
-        return describeImagePreprocessing(stored, model);
-    } catch (const nlohmann::json::exception&) {
-        return nullptr;
+    if (model.table() == nullptr) {
+        return describeImagePreprocessing(model);
     }
+    if (const TablePreprocessing* stored = model.preprocessing.table()) {
+        return describeTablePreprocessing(*stored, model);
+    }
+    return nullptr;
 }
 
 Description describeInput(const TrainedModel& model)

@@ -162,10 +162,6 @@ bool ModelFile::isTabular() const
 {
     return m_impl->model.table() != nullptr;
 }
-const std::string& ModelFile::preprocessing() const
-{
-    return m_impl->model.preprocessing;
-}
 const std::vector<float>& ModelFile::mean() const
 {
     return m_impl->statistics.mean;

@@ -45,9 +45,6 @@ public:
     [[nodiscard]] const std::vector<std::string>& classNames() const;
     [[nodiscard]] ImageShape shape() const;  ///< The shape of an input sample; columns × 1 × 1 for a table.
     [[nodiscard]] bool isTabular() const;    ///< True if the model takes table rows instead of images.
-    /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
-    /// dataset.
-    [[nodiscard]] const std::string& preprocessing() const;
     /// The statistics of the training samples, with one value per channel or table input.
     [[nodiscard]] const std::vector<float>& mean() const;
     [[nodiscard]] const std::vector<float>& deviation() const;

@@ -236,8 +236,8 @@ Metadata metadataOf(TrainedModel model)
     modelEntries(json, model);
     json.derived("layers", layersFormat().write(model.network.layers));
     Metadata metadata{{kModelVersionKey, kModelVersion}, {kProvenanceName, model.origin.provenance}};
-    if (!model.preprocessing.empty()) {
-        metadata["preprocessing"] = model.preprocessing;
+    if (const std::string preprocessing = toJson(model.preprocessing); !preprocessing.empty()) {
+        metadata["preprocessing"] = preprocessing;
     }
     if (const PatchInput* patches = model.patches()) {
         Backbone backbone{patches->backbone->name, patches->backbone->checksum};
@@ -297,7 +297,9 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, PatchTe
     modelEntries(json, model);
     readLayersEntry(json, metadata, "layers", model.network.layers);
     model.origin.provenance = metadataValue(metadata, kProvenanceName);
-    model.preprocessing = metadataValue(metadata, "preprocessing");
+    const std::optional<Preprocessing> preprocessing = parsePreprocessing(metadataValue(metadata, "preprocessing"));
+    json.require("preprocessing", preprocessing.has_value());
+    model.preprocessing = preprocessing.value_or(Preprocessing());
     if (hasBackbone) {
         backboneEntries(json, model, *backbone);
     }

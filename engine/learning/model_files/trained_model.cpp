@@ -89,6 +89,12 @@ ImageShape TrainedModel::sampleShape() const
     return patches() != nullptr ? patches()->shape : std::get<PixelInput>(input).shape;
 }
 
+ImagePreprocessing TrainedModel::imagePreprocessing() const
+{
+    const ImagePreprocessing* stored = preprocessing.images();
+    return stored != nullptr ? *stored : defaultPreprocessing(sampleShape());
+}
+
 const data::Standardization& TrainedModel::sampleStatistics() const
 {
     if (table() != nullptr) {

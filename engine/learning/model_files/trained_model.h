@@ -85,7 +85,7 @@ struct ModelOrigin {
 struct TrainedModel {
     TrainedNetwork network;
     std::variant<PixelInput, TableInput, PatchInput> input;
-    std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
+    Preprocessing preprocessing;
     ViewRule views;
     std::vector<std::string> classNames;
     std::string goodClass;  ///< As ImportSpec::goodClass.
@@ -99,6 +99,8 @@ struct TrainedModel {
     [[nodiscard]] const data::PatchGaussian* gaussian() const;
 
     [[nodiscard]] ImageShape sampleShape() const;  ///< It is columns × 1 × 1 for a table.
+    /// Returns how a file becomes a sample, also for a model of built-in images.
+    [[nodiscard]] ImagePreprocessing imagePreprocessing() const;
     /// Returns the statistics of the training samples, per channel or column. A site's nominal values take precedence.
     [[nodiscard]] const data::Standardization& sampleStatistics() const;
     /// Returns the mean and the deviation of each channel of TrainedNetwork::input.

@@ -11,8 +11,6 @@
 #include "engine/study/recipe.h"
 #include "engine/study/study_training.h"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -33,12 +31,12 @@ std::vector<double> valuesOfInput(const LabeledSamples& rows, std::size_t width,
 }
 
 /// Returns the categories of a text column, the usual one first, in the form of ImportSpec::categories.
-std::vector<std::string> categoriesOf(const nlohmann::json& column)
+std::vector<std::string> categoriesOf(const FeatureColumn& column)
 {
-    auto categories = column["categories"].get<std::vector<std::string>>();
-    const auto usual = categories.begin() + std::ptrdiff_t(column.value("usual", 0.0));
+    std::vector<std::string> categories = column.categories;
+    const auto usual = categories.begin() + std::ptrdiff_t(column.usual);
     std::rotate(categories.begin(), usual, usual + 1);
-    if (column.value("others", false)) {
+    if (column.hasOthers) {
         categories.emplace_back(kOtherCategories);
     }
     return categories;
@@ -53,25 +51,24 @@ std::size_t inputCountOf(const Column& column)
 /// Returns the feature columns in the order of the model's inputs, or none if \p data is not a table.
 std::vector<Column> columnsOf(const Dataset& data)
 {
-    const auto json = nlohmann::json::parse(data.preprocessing, nullptr, false);
-    if (!json.contains("columns")) {
+    const TablePreprocessing* table = data.preprocessing.table();
+    if (table == nullptr) {
         return {};
     }
     std::vector<Column> columns;
     std::size_t input = 0;
-    for (const auto& each : json["columns"]) {
-        Column& column = columns.emplace_back(Column{each.value("name", ""), {}});
+    for (const FeatureColumn& each : table->columns) {
+        Column& column = columns.emplace_back(Column{each.name, {}});
         // The import has subtracted this offset from large numbers with tiny differences, so it is added back.
-        const double offset = each.value("offset", 0.0);
-        if (offset != 0.0) {
+        if (each.offset != 0.0) {
             std::vector<double> numbers = valuesOfInput(data.train, data.shape.size(), input);
             for (double& number : numbers) {
-                number += offset;
+                number += each.offset;
             }
             column.nominal = summarizeColumn(std::move(numbers)).mean;
         }
-        column.isProduct = column.name == json.value("product_column", "");
-        if (each.contains("categories")) {
+        column.isProduct = column.name == table->productColumn;
+        if (!each.isNumeric()) {
             column.categories = categoriesOf(each);
         }
         input += inputCountOf(column);

@@ -333,7 +333,7 @@ private Q_SLOTS:
         QVERIFY(opened.problem());
         QVERIFY(QString::fromStdString(opened.problem()->str()).contains(file + reason));
         QVERIFY(opened.canRepeat());
-        QVERIFY(!opened.addNew({"", {{.name = "a.png", .source = "/camera", .content = 1, .answer = "good"}}}));
+        QVERIFY(!opened.addNew({{}, {{.name = "a.png", .source = "/camera", .content = 1, .answer = "good"}}}));
         QCOMPARE(opened.count({ReviewFilter::List::newSamples}), 1U);
         const Ended repeated = m_images->cli({"study", "study-images", "--repeat", "-o", "again"});
         QCOMPARE(repeated.code, 2);

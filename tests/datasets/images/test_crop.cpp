@@ -97,9 +97,10 @@ private Q_SLOTS:
     void invalidRectanglesAreRefused()
     {
         const auto accepts = [](const std::string& crop) {
-            const std::string stored = R"({"crop": )" + crop + ", " + defaultPreprocessing({1, 8, 8}).substr(1);
+            const std::string stored =
+                R"({"crop": )" + crop + ", " + toJson(Preprocessing{defaultPreprocessing({1, 8, 8})}).substr(1);
             const std::string scenario = R"({"schema_version": 1, "dataset": {"path": "parts"}})";
-            return std::pair(bool(parseImagePreprocessing(stored)),
+            return std::pair(bool(parsePreprocessing(stored)),
                              bool(parseScenario(scenario, {"dataset.import.crop=" + crop})));
         };
         QCOMPARE(accepts("[0, 0.5, 0.25, 1]"), std::pair(true, true));

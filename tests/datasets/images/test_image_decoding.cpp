@@ -68,16 +68,21 @@ std::string preprocessingJson(int height, int width, const char* color, const ch
         .toStdString();
 }
 
+ImagePreprocessing parsed(const std::string& json)
+{
+    return *parsePreprocessing(json).value().images();
+}
+
 /// Decodes a file. If it is rejected, fails the test and returns an empty sample.
 Sample sampleOf(const QByteArray& file, const std::string& preprocessing)
 {
-    const auto sample = datasets::applyPreprocessing(preprocessing, bytesOf(file));
+    const auto sample = datasets::applyPreprocessing(parsed(preprocessing), bytesOf(file));
     return sample ? *sample : (qWarning("%s", sample.error().str().c_str()), Sample());
 }
 
 QString refusalOf(const QByteArray& file)
 {
-    const auto sample = datasets::applyPreprocessing(preprocessingJson(8, 8, "rgb"), bytesOf(file));
+    const auto sample = datasets::applyPreprocessing(parsed(preprocessingJson(8, 8, "rgb")), bytesOf(file));
     return sample ? QStringLiteral("read") : QString::fromStdString(sample.error().str());
 }
 
@@ -380,7 +385,7 @@ void TestImageDecoding::largePhotographsAreDownscaledWhileDecoding()
     QVERIFY((*image)->decode());
     QCOMPARE((*image)->size(), (datasets::ImageSize{3001, 2003}));
     QCOMPARE((*image)->decodedSize(), (datasets::ImageSize{1500, 1001}));
-    const auto sample = datasets::applyPreprocessing(preprocessingJson(2, 2, "grey"), content);
+    const auto sample = datasets::applyPreprocessing(parsed(preprocessingJson(2, 2, "grey")), content);
     QVERIFY(sample);
     QVERIFY(isNear(*sample, {200, 40, 200, 40}, 1));  // The rotation moves the top half to the right.
 }
@@ -478,8 +483,7 @@ void TestImageDecoding::fitModesHandleOtherAspectRatios()
 void TestImageDecoding::invalidPreprocessingIsRejected_data()
 {
     QTest::addColumn<QString>("text");
-    const QString good = QString::fromStdString(datasets::defaultPreprocessing({3, 32, 48}));
-    QTest::newRow("nothing") << "";
+    const QString good = QString::fromStdString(toJson(Preprocessing{defaultPreprocessing({3, 32, 48})}));
     QTest::newRow("no JSON") << "{";
     QTest::newRow("a list") << "[]";
     QTest::newRow("of a table") << QString(good).replace(QStringLiteral("images"), QStringLiteral("table"));
@@ -498,13 +502,9 @@ void TestImageDecoding::invalidPreprocessingIsRejected_data()
 void TestImageDecoding::invalidPreprocessingIsRejected()
 {
     QFETCH(QString, text);
-    const auto file = bytesOf(written(images::colourful(8, 8), "png"));
-    QCOMPARE(datasets::applyPreprocessing(datasets::defaultPreprocessing({3, 32, 48}), file)->size(),
-             std::size_t(4608));
-    const auto sample = datasets::applyPreprocessing(text.toStdString(), file);
-    QVERIFY(!sample);
-    QCOMPARE(sample.error().str(),
-             std::string("The image preprocessing is stored in a format that this version cannot read"));
+    const Preprocessing valid{defaultPreprocessing({3, 32, 48})};
+    QVERIFY(parsePreprocessing(toJson(valid)) == valid);
+    QVERIFY(!parsePreprocessing(text.toStdString()));
 }
 
 QTEST_GUILESS_MAIN(TestImageDecoding)

@@ -18,7 +18,7 @@ using Values = std::vector<float>;
 
 Result<PreparedRows> prepared(const Dataset& trained, const QByteArray& csv)
 {
-    return applyTablePreprocessing(trained.preprocessing, test::bytesOf(csv), "b.csv");
+    return applyTablePreprocessing(*trained.preprocessing.table(), test::bytesOf(csv), "b.csv");
 }
 
 }  // namespace
@@ -52,8 +52,8 @@ private Q_SLOTS:
         spec.import->columns = {"kind", "x"};
         spec.import->categories = {{"kind", {"m", "k"}}};
         spec.import->fill = {{"x", 2.0}};
-        QCOMPARE(test::trainingSetFromTable("x,kind,class\n1.5,k,a\n3,k,b\n", spec).preprocessing,
-                 test::trainingSetFromTable("class;kind;note;x\na;m;p;7,5\nb;m;q;7,5\n", spec).preprocessing);
+        QVERIFY(test::trainingSetFromTable("x,kind,class\n1.5,k,a\n3,k,b\n", spec).preprocessing ==
+                test::trainingSetFromTable("class;kind;note;x\na;m;p;7,5\nb;m;q;7,5\n", spec).preprocessing);
     }
 
     void anotherTableIsTreatedAlike()
@@ -73,7 +73,8 @@ private Q_SLOTS:
         const std::array mean{3.0F};
         const std::array deviation{2.0F};
         const QByteArray csv = "x,kind\nOVER,k\n65 Ω,k\n9.9E+37,k\n-9999,k\n\"1,152\",k\n3\n,k\n500,k\n3,new\n3,k\n";
-        const auto rows = applyTablePreprocessing(data.preprocessing, test::bytesOf(csv), "b.csv", {mean, deviation});
+        const auto rows =
+            applyTablePreprocessing(*data.preprocessing.table(), test::bytesOf(csv), "b.csv", {mean, deviation});
         QByteArray outcomes;
         for (std::size_t row = 0; row < rows->rowNumbers.size(); ++row) {
             if (!rows->rejections[row].text.empty()) {
@@ -90,13 +91,11 @@ private Q_SLOTS:
     void hostilePreprocessingIsRefused()
     {
         const std::string table = R"({"kind": "table", "columns": )";
-        for (const std::string& json : {std::string(), std::string(100'000, '['), table + "[]}", table + "3}",
-                                        table + R"([{"name": "x", "usual": "a"}]})",
-                                        table + R"([{"name": "x", "usual": 0}], "header_row": 8e37})",
-                                        table + R"([{"name": "x", "categories": ["a"], "usual": 7}]})"}) {
-            const auto rows = applyTablePreprocessing(json, test::bytesOf("x,y\n1,2\n"), "b.csv");
-            QVERIFY(!rows);
-            QVERIFY(rows.error().str().starts_with("The model has no valid column information"));
+        for (const std::string& json :
+             {std::string(100'000, '['), table + "[]}", table + "3}", table + R"([{"name": "x", "usual": "a"}]})",
+              table + R"([{"name": "x", "usual": 0}], "header_row": 8e37})",
+              table + R"([{"name": "x", "categories": ["a"], "usual": 7}]})"}) {
+            QVERIFY(!parsePreprocessing(json));
         }
     }
 };

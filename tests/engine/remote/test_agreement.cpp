@@ -134,8 +134,7 @@ private Q_SLOTS:
         }
         for (const std::size_t self : {0, 1}) {
             const DatasetPtr data = *load(*agree(sites, self, StudyRecipe::linearTable, own[self]));
-            const auto columns = nlohmann::json::parse(data->preprocessing).at("columns");
-            QCOMPARE(columns.at(0).at("offset").get<double>(), sites[0].columns[0].nominal);
+            QCOMPARE(data->preprocessing.table()->columns.at(0).offset, sites[0].columns[0].nominal);
             QVERIFY(std::abs(profileFold(*data).columns.at(0).deviation - 0.1) < 0.03);
         }
     }

@@ -232,7 +232,8 @@ private Q_SLOTS:
             auto settings = R"({"kind": "images", "height": 12, "width": 12, "colour": "grey", "fit": "cut",
                                 "range": [0, 4095], "pixel_types": ["uint16"]})"_json;
             settings.update(changes);
-            return changed(stripes(), [&](Dataset& data) { data.preprocessing = settings.dump(); });
+            return changed(stripes(),
+                           [&](Dataset& data) { data.preprocessing = parsePreprocessing(settings.dump()).value(); });
         };
         train("images", prepared(nlohmann::json::object()));
         QVERIFY(modelAtStart("images", prepared({{"pixel_types", {"uint8"}}, {"range", {0, 65535}}})));
@@ -256,9 +257,10 @@ private Q_SLOTS:
 
         const auto withFirstColumn = [&](const char* key, const nlohmann::json& value) {
             return changed(tableOf(csv), [&](Dataset& data) {
-                auto settings = nlohmann::json::parse(data.preprocessing);
+                auto settings = nlohmann::json::parse(toJson(data.preprocessing));
                 settings["columns"][0][key] = value;
-                data.preprocessing = settings.dump();
+                settings["columns"][0]["usual"] = 0;
+                data.preprocessing = parsePreprocessing(settings.dump()).value();
             });
         };
         VERIFY_REFUSED(modelAtStart("table", withFirstColumn("categories", nlohmann::json::array({"a"}))),

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/model/table_row.h"
 
-#include "datasets/tables/table_preprocessing.h"
-
 #include <QCoreApplication>
 #include <QLocale>
 #include <QStringList>
@@ -17,7 +15,7 @@ constexpr int kCellSignificantDigits = 6;  // The precision of a float.
 
 /// Formats one cell.
 /// \param values  The column's features: a single number, or a one-hot encoding of the category.
-QString cellText(const datasets::FeatureColumn& column, const float* values)
+QString cellText(const FeatureColumn& column, const float* values)
 {
     if (column.categories.empty()) {
         return QLocale().toString(double(*values), 'g', kCellSignificantDigits);
@@ -48,13 +46,13 @@ QString rowText(const gossip::LabeledSamples& split, std::size_t number)
 
 QStringList cellTexts(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)
 {
-    const auto preprocessing = datasets::parseTablePreprocessing(data.preprocessing);
-    if (!preprocessing || split.values.size() < (number + 1) * preprocessing->width()) {
+    const TablePreprocessing* preprocessing = data.preprocessing.table();
+    if (preprocessing == nullptr || split.values.size() < (number + 1) * preprocessing->width()) {
         return {};
     }
     const float* values = split.values.data() + number * preprocessing->width();
     QStringList cells;
-    for (const datasets::FeatureColumn& column : preprocessing->columns) {
+    for (const FeatureColumn& column : preprocessing->columns) {
         cells << QString::fromStdString(column.name) + QLatin1String(": ") + cellText(column, values);
         values += column.width();
     }

@@ -74,11 +74,11 @@ void LargeView::showImage(const QImage& image)
     setZoom(1.0);
 }
 
-void LargeView::showHeatMap(const std::vector<float>& heat, const std::string& preprocessing)
+void LargeView::showHeatMap(const std::vector<float>& heat, const Preprocessing& preprocessing)
 {
     const QSize image = m_image->pixmap().size();
-    const Result<datasets::ImagePreprocessing> input = datasets::parseImagePreprocessing(preprocessing);
-    if (!input || heat.empty()) {
+    const ImagePreprocessing* input = preprocessing.images();
+    if (input == nullptr || heat.empty()) {
         return;
     }
     const QSize size(input->shape.width, input->shape.height);

@@ -27,7 +27,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void showHeatMap(const std::vector<float>& heat, const std::string& preprocessing);
+    void showHeatMap(const std::vector<float>& heat, const Preprocessing& preprocessing);
     void setZoom(double zoom);
 
     QGraphicsPixmapItem* m_image;

@@ -39,7 +39,7 @@ TrainedModel smallModel()
     model.network.parameters.assign(18 + 2 + 16 + 2, 0.25F);
     model.setNetworkScaling({{128.0F}, {64.0F}});
     model.classNames = {"good", "bad"};
-    model.preprocessing = R"({"kind": "images"})";
+    model.preprocessing = {defaultPreprocessing({1, 8, 6})};
     model.goodClass = "good";
     model.calibration = Calibration{0.25};
     return model;

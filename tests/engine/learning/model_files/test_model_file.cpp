@@ -48,7 +48,7 @@ TrainedModel linearModel()
     model.setNetworkScaling({{100.0F, 50.0F}, {40.0F, 0.1F}});
     model.classNames = {"good", "きず", "a \"dent\""};
     model.origin.provenance = R"({"name": "x"})";
-    model.preprocessing = R"({"kind": "images"})";
+    model.preprocessing = {ImagePreprocessing{.shape = {1, 9, 6}}};
     model.goodClass = "good";
     model.calibration = Calibration{0.1};
     return model;
@@ -112,7 +112,7 @@ private Q_SLOTS:
     void anotherThresholdLeavesTheRestAlone();
     void highThresholdsAreReadFromTheScore();
     void theDescriptionStatesTheContract();
-    void onlyValidSettingsOfEightBitImagesEnterTheGraph();
+    void onlySettingsOfEightBitImagesEnterTheGraph();
     void aTablesDescriptionListsItsColumns();
     void unrelatedFilesAreNotReplaced();
     void aNewerModelIsRefused();
@@ -154,7 +154,7 @@ void TestModelFile::aModelSurvivesARoundTrip()
     QCOMPARE(back->networkScaling().mean, model.networkScaling().mean);
     QCOMPARE(back->networkScaling().deviation, model.networkScaling().deviation);
     QCOMPARE(back->classNames, model.classNames);
-    QCOMPARE(back->preprocessing, model.preprocessing);
+    QVERIFY(back->preprocessing == model.preprocessing);
     QCOMPARE(back->inspection().goodClass, model.inspection().goodClass);
     QCOMPARE(back->inspection().threshold, model.inspection().threshold);
     QCOMPARE(bytesOf(*back), bytes);
@@ -211,7 +211,7 @@ void TestModelFile::predictionsMatchThoseOfTheRun()
     const DatasetPtr data = stripes();
     QCOMPARE(back->classNames(), data->classNames);
     QCOMPARE(back->shape(), data->shape);
-    QVERIFY(back->preprocessing().empty());
+    QVERIFY(back->description().preprocessing == Preprocessing());
     QVERIFY(!back->isTabular());
     QCOMPARE(expected->sampleIndices.size(), data->test.count());
     const std::size_t classes = data->classNames.size();
@@ -266,7 +266,7 @@ void TestModelFile::highThresholdsAreReadFromTheScore()
 void TestModelFile::theDescriptionStatesTheContract()
 {
     TrainedModel model = linearModel();
-    model.preprocessing = R"({"kind": "images", "fit": "cut", "range": [16, 4095]})";
+    model.preprocessing = {ImagePreprocessing{.shape = {1, 9, 6}, .fit = ImportFit::cut, .levels = {16, 4095}}};
     QVERIFY(bool(writeModel(model, file())));
     nlohmann::json json = description();
     QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
@@ -287,27 +287,31 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(std::abs(description()["threshold"].get<double>() - 0.679179) < 1e-6);
 
     model.classNames[0] = "\xFF";
-    model.preprocessing = std::string(100000, '[') + std::string(100000, ']');
     QVERIFY(bool(writeModel(model, file())));
     json = description();
     QVERIFY(json.at("good_class").is_null());
     QVERIFY(json.at("threshold").is_null());
-    QVERIFY(json.at("preprocessing").is_null());
 }
 
-void TestModelFile::onlyValidSettingsOfEightBitImagesEnterTheGraph()
+void TestModelFile::onlySettingsOfEightBitImagesEnterTheGraph()
 {
     TrainedModel model = linearModel();
     model.input = PixelInput{{3, 9, 6}};
-    model.preprocessing = R"({"fit": "cut", "pixel_types": ["uint8"], "crop": [0, 0.5, 1, 1]})";
+    ImagePreprocessing images{
+        .shape = {3, 9, 6}, .fit = ImportFit::cut, .types = {PixelType::uint8}, .crop = {0, 0.5, 1, 1}};
+    model.preprocessing = {images};
     QVERIFY(takesAnySize(model, {}));
     QVERIFY(!takesAnySize(model, kFixedSizeOptions));
-    for (const char* other : {R"({"fit": "cut", "pixel_types": ["uint8", "uint16"]})", R"({"fit": "cut"})",
-                              R"({"fit": "zoom", "pixel_types": ["uint8"]})", R"({"fit": 1, "pixel_types": ["uint8"]})",
-                              R"({"fit": "cut", "pixel_types": ["uint8"], "crop": [0, 0, 1e300, 1]})", "[]", "{"}) {
-        model.preprocessing = other;
-        QVERIFY2(!takesAnySize(model, {}), other);
+    for (const std::set<PixelType>& types : {std::set{PixelType::uint8, PixelType::uint16}, std::set<PixelType>()}) {
+        images.types = types;
+        model.preprocessing = {images};
+        QVERIFY(!takesAnySize(model, {}));
     }
+    // A file with invalid settings is refused when it is read.
+    model = linearModel();
+    images.crop.right = 1e300;
+    model.preprocessing = {images};
+    QVERIFY(fromOnnx(*toOnnx(model), "model.onnx").error().str().contains("(preprocessing)"));
 }
 
 void TestModelFile::aTablesDescriptionListsItsColumns()
@@ -318,10 +322,10 @@ void TestModelFile::aTablesDescriptionListsItsColumns()
     model.network.dims = {{3, 4}, {3}};
     model.network.parameters.resize(15);
     model.setNetworkScaling({{1.0F, 1.0F, 1.0F, 1.0F}, {1.0F, 1.0F, 1.0F, 1.0F}});
-    model.preprocessing = R"({"kind": "table",
+    model.preprocessing = *parsePreprocessing(R"({"kind": "table",
         "decimal": ",", "header_row": 3,
         "columns": [{"name": "Torque", "usual": 40.1},
-                    {"name": "Type", "categories": ["H", "L"], "others": true, "usual": 1.0}]})";
+                    {"name": "Type", "categories": ["H", "L"], "others": true, "usual": 1.0}]})");
     QVERIFY(bool(writeModel(model, file())));
     nlohmann::json json = description();
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"rows","shape":["N",4],"type":"float32"})"));
