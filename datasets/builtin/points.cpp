@@ -96,7 +96,7 @@ Result<Dataset> makePoints(const PointsSpec& spec)
     data.id = kPointsId;
     data.shape = kPointsShape;
     data.classNames = pointsClassNames();
-    data.preprocessing = {TablePreprocessing{.columns = {{"x"}, {"y"}}}};
+    data.import.preprocessing = {TablePreprocessing{.columns = {{"x"}, {"y"}}}};
     std::array<int, 2> pointsOfClass = {};
     for (const LabeledPoint& point : points) {
         const int numberInClass = ++pointsOfClass[std::size_t(point.label)];

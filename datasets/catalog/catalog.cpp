@@ -415,10 +415,10 @@ try {
     GOSSIP_TRY(loaded);
     loaded->data.id = spec.path.empty() ? spec.id : datasetName(spec);
     // The report does not hold the counts of corrections, so they are carried over to the new warnings.
-    const CorrectionCounts corrections = loaded->data.warnings.corrections;
-    loaded->data.warnings = warningsAbout(loaded->report, spec);
-    loaded->data.warnings.corrections = corrections;
-    loaded->data.warnings.isSynthetic = isSynthetic(spec);
+    const CorrectionCounts corrections = loaded->data.import.warnings.corrections;
+    loaded->data.import.warnings = warningsAbout(loaded->report, spec);
+    loaded->data.import.warnings.corrections = corrections;
+    loaded->data.import.warnings.isSynthetic = isSynthetic(spec);
     if (progress && !progress(1.0)) {
         return loadCancelled();
     }

@@ -78,7 +78,7 @@ Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<s
 }
 
 /// Splits by the classes as found, so that merging classes and excluding samples moves no other sample.
-/// \return Dataset::hasGivenTest.
+/// \return ImportFindings::hasGivenTest.
 bool splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
 {
     // Images are listed by name, so their order says nothing about time.
@@ -242,7 +242,7 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         ClassReport& counts = report.classes[std::size_t(sample.label)];
         countInSplit(counts, sample.split);
         if (sample.split != Split::test) {
-            data.sourceBytes += sample.bytes;
+            data.import.sourceBytes += sample.bytes;
         }
         LabeledSamples& target = samplesIn(data, sample.split);
         sample.indexInSplit = target.count();
@@ -282,7 +282,7 @@ void collectViews(Dataset& data, const ImportReport& report)
         medians.insert(counts[counts.size() / 2]);
     }
     const auto several = medians.upper_bound(1);
-    data.views.count = several == medians.end() ? 1 : int(*several);
+    data.import.views.count = several == medians.end() ? 1 : int(*several);
 }
 
 }  // namespace
@@ -327,7 +327,7 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     GOSSIP_TRY(checkSamplesRemain(report));
     GOSSIP_TRY(findSites(report));
     Dataset data = collectSamples(report, parts);
-    data.hasGivenTest = hasGivenTest;
+    data.import.hasGivenTest = hasGivenTest;
     GOSSIP_TRY(chooseGoodClass(report, *spec.import));
     // Without a good class, no view is the worst, and the views of a part only share a split.
     if (!report.goodClass.empty() && std::ranges::any_of(report.samples, &Sample::isView)) {

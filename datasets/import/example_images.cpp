@@ -36,7 +36,7 @@ std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<con
                                        const ImageArea& crop)
 {
     std::vector<ExampleImage> examples(samples.size());
-    const ImagePreprocessing* preprocessing = result.data->preprocessing.images();
+    const ImagePreprocessing* preprocessing = result.data->import.preprocessing.images();
     if (!result.files || preprocessing == nullptr) {
         return examples;
     }

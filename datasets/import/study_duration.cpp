@@ -28,7 +28,7 @@ double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
     if (data.groupNames.size() < 2) {
         steps /= 3.0;  // One site needs only one of the three arms.
     }
-    if (data.hasGivenTest) {
+    if (data.import.hasGivenTest) {
         steps /= 5.0;  // A given test set replaces the five folds.
     }
     if (isTable(data)) {

@@ -65,11 +65,11 @@ void copyPixels(Dataset& data, const DecodedImages& decoded, std::span<const Sam
         }
     }
     data.shape = decoded.shape;
-    data.preprocessing = {decoded.preprocessing};
-    data.has16BitImages = decoded.has16BitImages;
+    data.import.preprocessing = {decoded.preprocessing};
+    data.import.has16BitImages = decoded.has16BitImages;
 }
 
-/// Returns the value of Dataset::labelColumn for images.
+/// Returns the value of ImportFindings::labelColumn for images.
 std::string labelSourceOf(const Layout& layout)
 {
     const auto column = std::ranges::find(layout.columns, Column::Role::label, &Column::role);
@@ -193,7 +193,7 @@ Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const
     const CorrectionCounts counts = applyCorrections(m_corrections, report, *spec.import);
     Result<Dataset> data = buildDataset(report, similar, spec);
     if (data) {
-        data->warnings.corrections = counts;
+        data->import.warnings.corrections = counts;
     }
     return data;
 }
@@ -222,11 +222,11 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
         return withAssumptions(data.error(), report);
     }
     copyPixels(*data, *m_decoded, report.samples);
-    data->labelColumn = labelSourceOf(m_layout);
-    data->views.pattern = viewPattern;
+    data->import.labelColumn = labelSourceOf(m_layout);
+    data->import.views.pattern = viewPattern;
     report.sizes = countImageSizes(m_decoded->metadata);
     addImageWarnings(report, *found.files, *m_decoded, *spec.import);
-    finishReport(report, data->hasGivenTest);
+    finishReport(report, data->import.hasGivenTest);
     return LoadedData{std::move(*data), std::move(report), found.files};
 }
 
@@ -249,7 +249,7 @@ Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
         return withAssumptions(data.error(), report);
     }
     GOSSIP_TRY(encodeTable(*data, *m_tables, spec, report.samples));
-    finishReport(report, data->hasGivenTest);
+    finishReport(report, data->import.hasGivenTest);
     return LoadedData{std::move(*data), std::move(report)};
 }
 

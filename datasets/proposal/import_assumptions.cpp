@@ -68,7 +68,7 @@ void storeAssumptions(ImportSpec& import, const datasets::ImportReport& report, 
         fillIfOpen(import.partColumn, kNone);
         return;
     }
-    fillIfOpen(import.viewPattern, data.views.pattern);
+    fillIfOpen(import.viewPattern, data.import.views.pattern);
     if (!levelsDependOnOpenPart(layout) || import.levels.size() >= layout.levels.size()) {
         fillIfOpen(import.partPattern, layout.names.pattern);
         fillIfOpen(import.partPattern, kNone);

@@ -82,7 +82,7 @@ std::vector<ImportSettingGroup> importSettingGroupsFor(const datasets::LoadedDat
             {hasOneFormat && !layout.sheets.empty(),
              GOSSIP_TEXT("It applies only to a text file, and this is an Excel workbook."),
              {"import.encoding", "import.separator", "import.decimal"}},
-            {!loaded.data.has16BitImages,
+            {!loaded.data.import.has16BitImages,
              GOSSIP_TEXT("It applies only to images of more than 8 bits, and there are none."),
              {"import.range", "import.pixel_range"}}};
 }

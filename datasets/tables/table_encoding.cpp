@@ -207,8 +207,8 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
     appendEncodedRows(data.validation, rowsInSplit(samples, Split::validation), rows, roles, options, encoding);
     appendEncodedRows(data.test, rowsInSplit(samples, Split::test), rows, roles, options, encoding);
     data.shape = {int(encoding.width()), 1, 1};
-    data.preprocessing = {encoding};
-    data.labelColumn = rows.columns()[*roles.find(Column::Role::label)];
+    data.import.preprocessing = {encoding};
+    data.import.labelColumn = rows.columns()[*roles.find(Column::Role::label)];
     return {};
 }
 

@@ -68,10 +68,10 @@ void setInput(const TrainingData& data, TrainedModel& model)
 /// The fold of a study has applied each site's norms to its samples, which a model file must do by itself.
 void setSiteNorms(const Dataset& dataset, std::size_t site, TrainedModel& model)
 {
-    if (dataset.siteNorms.empty()) {
+    if (!dataset.fold) {
         return;
     }
-    const SiteNorms& norms = dataset.siteNorms[site];
+    const SiteNorms& norms = dataset.fold->sites[site];
     if (norms.gaussian) {
         model.patches()->features = *norms.gaussian;
     } else if (auto* table = std::get_if<TableInput>(&model.input)) {
@@ -87,9 +87,13 @@ std::optional<Calibration> calibrationOf(const Detection& detection, const Datas
         return std::nullopt;
     }
     Calibration calibration{thresholdAbove(*detection.thresholds[ownSite])};
-    for (std::size_t site = 0; site < dataset.siteNorms.size(); ++site) {
-        const auto& [scaling, gaussian] = dataset.siteNorms[site];
-        const bool isSameModel = !gaussian || gaussian->whitening == dataset.siteNorms[ownSite].gaussian->whitening;
+    if (!dataset.fold) {
+        return calibration;
+    }
+    const std::vector<SiteNorms>& sites = dataset.fold->sites;
+    for (std::size_t site = 0; site < sites.size(); ++site) {
+        const auto& [scaling, gaussian] = sites[site];
+        const bool isSameModel = !gaussian || gaussian->whitening == sites[ownSite].gaussian->whitening;
         if (!detection.thresholds[site] || !isSameModel) {
             continue;
         }
@@ -332,7 +336,7 @@ std::size_t RunModels::siteOf(ModelChoice choice) const
     if (worker < 0 && m_group.isLocalOnlyTraining() && !m_group.workersOfOutputModel().empty()) {
         worker = m_group.workersOfOutputModel().front();
     }
-    if (worker < 0 || dataset.siteNorms.size() < 2 || m_setup.data->parts[std::size_t(worker)].empty()) {
+    if (worker < 0 || !dataset.fold || m_setup.data->parts[std::size_t(worker)].empty()) {
         return 0;
     }
     return dataset.train.groups[m_setup.data->parts[std::size_t(worker)].front()];
@@ -366,8 +370,8 @@ TrainedModel RunModels::describe(ModelChoice choice) const
     model.classNames = dataset.classNames;
     const std::optional<int> good = m_setup.goodClass();
     model.goodClass = good ? dataset.classNames[std::size_t(*good)] : m_setup.scenario.dataset.import->goodClass;
-    model.preprocessing = dataset.preprocessing;
-    model.views = dataset.views;
+    model.preprocessing = dataset.import.preprocessing;
+    model.views = dataset.import.views;
     setOrigin(choice, model);
     return model;
 }

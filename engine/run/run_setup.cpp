@@ -112,8 +112,8 @@ data::Standardization measuredScaling(const Dataset& dataset, const NodeShare& s
     if (!share.scaling.mean.empty()) {
         return share.scaling;
     }
-    if (!dataset.tableScaling.mean.empty()) {
-        return dataset.tableScaling;
+    if (dataset.fold && isTable(dataset)) {
+        return dataset.fold->tableScaling;
     }
     const Dataset& inputs = dataset.modelInputs();
     return data::computeStandardization(inputs.train, inputs.shape);
@@ -154,9 +154,9 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 Result<void> checkHasDefects(const Scenario& scenario, const Dataset& dataset)
 {
     const std::optional<int> good = findGoodClass(dataset.classNames, scenario.dataset.import->goodClass);
-    // The samples of a study's runs have no origins, and on several PCs the other sites may have the defects.
-    const bool isSingleRun = !dataset.train.origins.empty() && scenario.clock != Clock::distributed;
-    if (!good || !isSingleRun || !scenario.model.init.empty()) {
+    // A study can do without defects, and on several PCs the other sites may have them.
+    const bool isSingleRun = !dataset.fold && scenario.clock != Clock::distributed;
+    if (!good || !isSingleRun || !dataset.isFromUser() || !scenario.model.init.empty()) {
         return {};
     }
     const auto isGood = [&good](int label) { return label == *good; };
@@ -173,7 +173,7 @@ Result<std::optional<DetectionSettings>> detectionSettingsOf(const Scenario& sce
     if (scenario.evaluation.metric != Metric::detectionRate) {
         return std::optional<DetectionSettings>();
     }
-    const std::size_t sites = std::max<std::size_t>(1, dataset.siteNorms.size());
+    const std::size_t sites = dataset.fold ? dataset.fold->sites.size() : 1;
     const std::optional<int> good = findGoodClass(dataset.classNames, scenario.dataset.import->goodClass);
     std::vector<std::set<bool>> isGoodBySite(sites);
     for (std::size_t i = 0; i < dataset.test.count(); ++i) {
@@ -400,8 +400,8 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     adaptToProtocol(setup.effective);
     const Scenario& running = setup.effective;
     setup.effective.interventions = applicableInterventions(setup.scenario.interventions, running);
-    if (dataset && dataset->withoutPooling.valid() && isLocalOnly(setup.scenario)) {
-        dataset = dataset->withoutPooling.get();
+    if (dataset && dataset->fold && dataset->fold->withoutPooling.valid() && isLocalOnly(setup.scenario)) {
+        dataset = dataset->fold->withoutPooling.get();
     }
     if (setup.scenario.workload == Workload::training) {
         GOSSIP_TRY(prepareTraining(dataset, own, initial, setup));

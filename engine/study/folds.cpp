@@ -209,19 +209,15 @@ float deviationForScaling(double mean, double deviation)
     return varies ? float(deviation) : 1.0F;
 }
 
-/// Returns a dataset that describes its samples as \p data does, but has none yet, and no classes.
-Dataset emptyDatasetLike(const Dataset& data)
+/// Returns a fold that describes its samples as \p data does, but has none yet, and no classes.
+Dataset emptyFoldOf(const Dataset& data)
 {
-    return {.id = data.id,
-            .shape = data.shape,
-            .classNames = {},
-            .train = {},
-            .test = {},
-            .preprocessing = data.preprocessing,
-            .labelColumn = data.labelColumn,
-            .has16BitImages = data.has16BitImages,
-            .backbone = data.backbone,
-            .views = data.views};
+    Dataset fold{data.id, data.shape, {}, {}, {}};
+    fold.backbone = data.backbone;
+    fold.import = data.import;
+    fold.import.hasGivenTest = true;
+    fold.fold.emplace();
+    return fold;
 }
 
 }  // namespace
@@ -241,16 +237,17 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
     Folds folds;
     folds.m_data = data;
     folds.m_statistics = statistics;
-    // Dataset::sourceBytes does not cover the test set, whose size is therefore extrapolated.
+    // ImportFindings::sourceBytes does not cover the test set, whose size is therefore extrapolated.
     const auto trained = double(data->train.count() + data->validation.count());
     folds.m_description = {.isTable = isTable(*data),
                            .ownSite = {},
-                           .folds = data->hasGivenTest ? 1 : kStudyFolds,
+                           .folds = data->import.hasGivenTest ? 1 : kStudyFolds,
                            .classes = data->classNames,
                            .goodClass = findGoodClass(data->classNames, scenario.dataset.import->goodClass),
                            .sites = {},
-                           .sourceBytes = double(data->sourceBytes) * (1.0 + double(data->test.count()) / trained),
-                           .warnings = data->warnings};
+                           .sourceBytes =
+                               double(data->import.sourceBytes) * (1.0 + double(data->test.count()) / trained),
+                           .warnings = data->import.warnings};
     GOSSIP_TRY(folds.collectSites(scenario));
     folds.m_sharesFolds =
         !isTable(*data) && !hasEarlierPartRule(scenario.dataset) && !scenario.dataset.import->hasFoldsBySite;
@@ -259,7 +256,7 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
         Site& site = folds.m_sites[i];
         SiteCounts& counts = folds.m_description.sites[i];
         sortByContent(site.members, data->classNames);
-        if (!data->hasGivenTest) {
+        if (!data->import.hasGivenTest) {
             folds.assignFolds(site, scenario.dataset.split.seed, shared.keptAt(site, kept));
         }
         if (folds.m_sharesFolds) {
@@ -532,7 +529,7 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
 }
 
 /// Appends the raw sample to \p samples, and the model's input to \p features. The input for a table's row is the row
-/// twice; see TableInput::nominal. The first copy stays raw until the run applies Dataset::tableScaling, and
+/// twice; see TableInput::nominal. The first copy stays raw until the run applies StudyFold::tableScaling, and
 /// the second is standardized here by \p scaling, which is that of the row's site and product.
 void Folds::appendSample(const Member& member, const data::Standardization& scaling, LabeledSamples& samples,
                          LabeledSamples& features) const
@@ -591,7 +588,7 @@ void Folds::appendSite(std::size_t site, TrainingData& training) const
         features.labels.push_back(training.labels[member.label]);
         samples.groups.push_back(group);
         features.groups.push_back(group);
-        // A model file must not tell which images it was trained on, so only the others keep their origins.
+        // Nothing reads the origins of the training samples, which would take more memory than the rows of a table.
         const std::vector<SampleOrigin>& origins = (data().*member.split).origins;
         if (!origins.empty() && &samples != &training.samples.train) {
             samples.origins.push_back(origins[member.index]);
@@ -613,7 +610,7 @@ void Folds::appendSite(std::size_t site, TrainingData& training) const
         }
     }
     training.samples.groupNames.push_back(m_description.sites[site].name);
-    SiteNorms& norms = training.samples.siteNorms.emplace_back(SiteNorms{scaling});
+    SiteNorms& norms = training.samples.fold->sites.emplace_back(SiteNorms{scaling});
     if (m_gaussians) {
         norms.gaussian = m_gaussians->of(site, training.arm, training.fold);
     }
@@ -634,7 +631,7 @@ DatasetPtr Folds::trainingSet(int fold, StudyArm arm, std::optional<std::size_t>
     const Dataset& inputs = m_data->modelInputs();
     TrainingData training{.arm = arm,
                           .fold = fold,
-                          .samples = emptyDatasetLike(*m_data),
+                          .samples = emptyFoldOf(*m_data),
                           .features = {inputs.id, inputs.shape, {}, {}, {}},
                           .labels = {}};
     Dataset& set = training.samples;
@@ -654,11 +651,10 @@ DatasetPtr Folds::trainingSet(int fold, StudyArm arm, std::optional<std::size_t>
         }
     }
     const auto allSamples = double(m_data->train.count() + m_data->validation.count() + m_data->test.count());
-    set.sourceBytes = std::uint64_t(m_description.sourceBytes * double(set.train.count()) / allSamples);
-    set.warnings = m_data->warnings;
+    set.import.sourceBytes = std::uint64_t(m_description.sourceBytes * double(set.train.count()) / allSamples);
     if (m_description.isTable) {
         training.features.shape.channels *= 2;
-        set.tableScaling = tableScalingOf(sites, fold);
+        set.fold->tableScaling = tableScalingOf(sites, fold);
     }
     if (m_description.isTable || set.backbone) {
         set.features = std::make_shared<const Dataset>(std::move(training.features));

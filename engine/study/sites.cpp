@@ -117,10 +117,10 @@ Result<std::vector<SiteStatistics>> Sites::test(const Study& study)
 
 Result<void> Sites::keepForReview(Study& study)
 {
-    if (m_folds.data().train.origins.empty()) {
+    if (!m_folds.data().isFromUser()) {
         return {};  // Built-in data have no files to show or to correct.
     }
-    PredictedSamples predictions{m_folds.data().preprocessing, {}};
+    PredictedSamples predictions{m_folds.data().import.preprocessing, {}};
     for (const SiteEvaluation& site : m_tests) {
         site.appendPredictions(predictions.samples);
     }

@@ -104,7 +104,7 @@ Result<DatasetPtr> study::foldDataset(const Scenario& scenario, const DatasetPtr
     const auto set = std::make_shared<Dataset>(*folds.trainingSet(fold));
     if (folds.gaussians() && folds.description().sites.size() > 1) {
         const auto fitAlone = [folds, fold] { return folds.trainingSet(fold, StudyArm::local); };
-        set->withoutPooling = std::async(std::launch::deferred, fitAlone).share();
+        set->fold->withoutPooling = std::async(std::launch::deferred, fitAlone).share();
     }
     return DatasetPtr(set);
 }
@@ -114,7 +114,7 @@ study::Folds::KeptFolds study::keptFolds(std::span<const PredictedSample> earlie
     Folds::KeptFolds kept;
     for (const PredictedSample& each : earlier) {
         // Folds are kept by the contents of the samples, which built-in data do not have.
-        if (each.fold >= 0 && !data.train.origins.empty()) {
+        if (each.fold >= 0 && data.isFromUser()) {
             kept.emplace(each.content, each.fold);
         }
     }

@@ -17,7 +17,7 @@ std::vector<QByteArray> fuzz::seeds()
 {
     return {
         QByteArray::fromStdString(
-            toJson(test::trainingSetFromTable(QByteArray(kTable.data(), kTable.size())).preprocessing)),
+            toJson(test::trainingSetFromTable(QByteArray(kTable.data(), kTable.size())).import.preprocessing)),
         QByteArray::fromStdString(toJson(Preprocessing{defaultPreprocessing({3, 4, 4})})),
         R"({"kind":"images","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})",
         R"({"kind":"images","height":4,"width":5,"colour":"rgb","fit":"pad","range":[-0.5,2],"pixel_types":["float"]})"};

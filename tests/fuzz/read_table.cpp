@@ -50,7 +50,7 @@ static Result<void> importAndPredict(std::span<const std::uint8_t> bytes)
     GOSSIP_TRY(datasets::encodeTable(set, scan, spec, manifest->samples));
     fuzz::must(used > 0 && set.train.values.size() == used * set.shape.size() &&
                std::ranges::all_of(set.train.values, [](float value) { return std::isfinite(value); }));
-    const auto rows = datasets::applyTablePreprocessing(*set.preprocessing.table(), bytes, "a.csv");
+    const auto rows = datasets::applyTablePreprocessing(*set.import.preprocessing.table(), bytes, "a.csv");
     GOSSIP_TRY(rows);
     fuzz::must(rows->samples.count() == manifest->samples.size());
     return {};

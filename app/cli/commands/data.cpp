@@ -214,7 +214,7 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
         text += wrapWithPrefix("Model     ", reason);
     }
     text += "Study     " + datasets::studyDurationText(report.proposal, data).str();
-    if (!data.hasGivenTest) {
+    if (!data.import.hasGivenTest) {
         text += ", and tests every sample in five folds";
     }
     text += "\n";

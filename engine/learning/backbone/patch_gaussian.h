@@ -14,6 +14,21 @@
 /// Threading: every function is pure and uses one thread.
 namespace gossip {
 
+namespace data {
+
+/// The distribution of the good patches at one site.
+struct PatchGaussian {
+    static constexpr float kLeastDistance =
+        1e-6F;  ///< It is added to each squared distance to keep its logarithm finite.
+
+    Standardization scaling;  ///< Per feature.
+    /// One lower triangular matrix per block of the backbone, features × width in all. It whitens standardized
+    /// features.
+    std::vector<float> whitening;
+    HeatScale heatScale = {};
+};
+}  // namespace data
+
 /// The covariance of each block's features around their site's mean, summed over images. Sites pool it by adding.
 struct CovarianceSum {
     std::uint32_t images = 0;

@@ -385,7 +385,7 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dat
     case PartitionKind::quantity:
         return partitionByQuantity(spec.exponent, labels.size(), workers, random);
     case PartitionKind::groups:
-        if (dataset.siteNorms.empty()) {
+        if (!dataset.fold) {
             return partitionByGroups(scenario, dataset, workers, random);
         }
         [[fallthrough]];  // A study has made the groups into sites.

@@ -213,7 +213,7 @@ Result<data::Standardization> keptStandardization(const TrainedModel& model, con
         return otherData;
     }
     const Preprocessing& trained = model.preprocessing;
-    const Preprocessing& current = dataset.preprocessing;
+    const Preprocessing& current = dataset.import.preprocessing;
     if (trained.table() != nullptr && current.table() != nullptr) {
         GOSSIP_TRY(matchColumns(trained.table()->columns, current.table()->columns, scaling.mean, path));
     } else if (trained.images() != nullptr && current.images() != nullptr) {
@@ -317,8 +317,8 @@ std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Data
 {
     constexpr std::size_t kMaxImages = 100'000;  // They take 2 MB in a model file.
     std::set<std::uint64_t> all(initial.trainedImages.begin(), initial.trainedImages.end());
-    if (!dataset.train.origins
-             .empty()) {  // Only user datasets have origins. A table has no pixels and so adds nothing.
+    // The models of a study must not tell which images they were trained on. A table has no pixels and so adds nothing.
+    if (dataset.isFromUser() && !dataset.fold) {
         std::ranges::copy(data::imageChecksums(dataset.train), std::inserter(all, all.end()));
     }
     const auto kept = std::ptrdiff_t(std::min(all.size(), kMaxImages));

@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/backbone/backbone.h"
+#include "engine/learning/backbone/patch_gaussian.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/nn/layer_descriptor.h"
 #include "engine/learning/scores/inspection.h"

@@ -77,7 +77,7 @@ std::vector<Mistake> answersOf(const Evaluation& evaluation, const LabeledSample
 std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset, Metric metric)
 {
     const LabeledSamples& test = dataset.test;
-    const bool hasOneUnnamedSite = dataset.siteNorms.size() == 1;
+    const bool hasOneUnnamedSite = dataset.fold && dataset.fold->sites.size() == 1;
     if (test.groups.size() < test.count() || hasOneUnnamedSite) {
         return {};
     }

@@ -51,7 +51,7 @@ std::size_t inputCountOf(const Column& column)
 /// Returns the feature columns in the order of the model's inputs, or none if \p data is not a table.
 std::vector<Column> columnsOf(const Dataset& data)
 {
-    const TablePreprocessing* table = data.preprocessing.table();
+    const TablePreprocessing* table = data.import.preprocessing.table();
     if (table == nullptr) {
         return {};
     }
@@ -304,7 +304,7 @@ SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe re
     SiteOutline outline{.classes = data.classNames,
                         .samples = std::vector<std::uint32_t>(data.classNames.size()),
                         .goodClass = findGoodClass(data.classNames, own.dataset.import->goodClass),
-                        .hasGivenTest = data.hasGivenTest,
+                        .hasGivenTest = data.import.hasGivenTest,
                         .shape = recipe == StudyRecipe::fromScratch ? data.shape : ImageShape(),
                         .columns = columnsOf(data)};
     for (const LabeledSamples* split : {&data.train, &data.validation, &data.test}) {

@@ -271,10 +271,10 @@ Result<void> NodeSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
     if (!isTable(*data) && m_consent.offer.isOfTables()) {
         return shareFailure(error(GOSSIP_TEXT("%1 has images, and this study is on tables."), {m_name}));
     }
-    if (!data->warnings.toFix.empty()) {
+    if (!data->import.warnings.toFix.empty()) {
         m_sharedFailure = {GOSSIP_TEXT("%1 has an open question about its data. Answer it there, and ask again."),
                            {m_name}};
-        return Error{data->warnings.toFix.front()};
+        return Error{data->import.warnings.toFix.front()};
     }
     return checkHasEnoughParts(own, data, m_name);
 }

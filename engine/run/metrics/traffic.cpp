@@ -127,10 +127,10 @@ Transfer transferBeforeTraining(const Scenario& scenario, const Dataset& dataset
     if (isCentralized(scenario.protocol)) {
         return dataUpload(scenario.network, dataset);
     }
-    const std::vector<SiteNorms>& sites = dataset.siteNorms;
-    if (isLocalOnly(scenario) || sites.empty() || !sites.front().gaussian) {
+    if (isLocalOnly(scenario) || !dataset.fold || !dataset.fold->sites.front().gaussian) {
         return {};
     }
+    const std::vector<SiteNorms>& sites = dataset.fold->sites;
     const auto features = int(sites.front().gaussian->scaling.mean.size());
     const int senders = std::min(int(sites.size()), scenario.workers.count);
     return gaussianPooling(scenario.network, senders, features);
@@ -141,8 +141,8 @@ Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
     const auto rawBytes = [](const LabeledSamples& split) {
         return split.pixels.size() + sizeof(float) * split.values.size();
     };
-    const std::uint64_t bytes =
-        dataset.sourceBytes > 0 ? dataset.sourceBytes : rawBytes(dataset.train) + rawBytes(dataset.validation);
+    const std::uint64_t bytes = dataset.import.sourceBytes > 0 ? dataset.import.sourceBytes
+                                                               : rawBytes(dataset.train) + rawBytes(dataset.validation);
     return {transferS(network, double(bytes)), std::uint64_t(tcpTrafficBytes(double(bytes)))};
 }
 

@@ -89,7 +89,7 @@ QByteArray withChunks(QByteArray png, const QByteArray& chunks)
 
 SamplePixels sampleOf(const ImportResult& import, const QByteArray& file)
 {
-    const auto sample = applyPreprocessing(*import.data->preprocessing.images(), images::bytesOf(file));
+    const auto sample = applyPreprocessing(*import.data->import.preprocessing.images(), images::bytesOf(file));
     return sample ? *sample : SamplePixels();
 }
 
@@ -100,7 +100,7 @@ int spanOf(const SamplePixels& sample)
 
 PixelLevels levelsOf(const ImportResult& import)
 {
-    return import.data->preprocessing.images()->levels;
+    return import.data->import.preprocessing.images()->levels;
 }
 
 /// Returns "serious 3" or "mild 3" for the warning that contains \p words and concerns three samples, or else "none".
@@ -284,7 +284,8 @@ void TestIndustrialImages::tiffPages()
     };
     const ImportResult result = import(encode);
     QCOMPARE(warningOf(result, "further pages"), "serious 60");
-    QVERIFY(predictionWarning(*result.data->preprocessing.images(), encode(sharesOf(0), 0)).contains("further pages"));
+    QVERIFY(predictionWarning(*result.data->import.preprocessing.images(), encode(sharesOf(0), 0))
+                .contains("further pages"));
     const QByteArray animated =
         withChunks(written(grayImage(sharesOf(0)), "png"), pngChunk("fcTL", QByteArray(26, '\0')).repeated(2));
     QVERIFY(predictionWarning(defaultPreprocessing({1, 8, 8}), animated).contains("frames"));
@@ -312,7 +313,7 @@ void TestIndustrialImages::hotPixel()
     const ImportResult result = import(encode);
     QVERIFY(spanOf(sampleOf(result, encode(sharesOf(1), 1))) >= 100);
     QCOMPARE(warningOf(result, "widen the pixel range (dataset.import.pixel_range)"), "mild 2");
-    QCOMPARE(predictionWarning(*result.data->preprocessing.images(), encode(sharesOf(0), 0)), "");
+    QCOMPARE(predictionWarning(*result.data->import.preprocessing.images(), encode(sharesOf(0), 0)), "");
 }
 
 void TestIndustrialImages::exifWebpPng()
@@ -492,8 +493,9 @@ void TestIndustrialImages::aRangeThatLeavesNoContrastIsReported()
 
 void TestIndustrialImages::predictionsFlagUnfamiliarImages()
 {
-    const ImagePreprocessing deep =
-        *import([](const Values& shares, int) { return tiff16(times(4095, shares)); }).data->preprocessing.images();
+    const ImagePreprocessing deep = *import([](const Values& shares, int) {
+                                         return tiff16(times(4095, shares));
+                                     }).data->import.preprocessing.images();
     const Values shares = sharesOf(7);
     QCOMPARE(predictionWarning(deep, tiff16(times(4400, shares))), "");
     QVERIFY(predictionWarning(deep, written(grayImage(shares), "png")).contains("another bit depth (8 bits)"));
@@ -503,9 +505,9 @@ void TestIndustrialImages::predictionsFlagUnfamiliarImages()
         QVERIFY(predictionWarning(deep, tiff16(times(factor, shares))).contains("far outside"));
     }
     const ImportResult shallow = import([](const Values& each, int) { return written(grayImage(each), "png"); });
-    QCOMPARE(predictionWarning(*shallow.data->preprocessing.images(), written(grayImage(shares), "jpeg")), "");
-    QVERIFY(
-        predictionWarning(*shallow.data->preprocessing.images(), tiff16(times(65535, shares))).contains("bit depth"));
+    QCOMPARE(predictionWarning(*shallow.data->import.preprocessing.images(), written(grayImage(shares), "jpeg")), "");
+    QVERIFY(predictionWarning(*shallow.data->import.preprocessing.images(), tiff16(times(65535, shares)))
+                .contains("bit depth"));
 }
 
 void TestIndustrialImages::predictionsFlagIncompleteImages()

@@ -64,10 +64,10 @@ private Q_SLOTS:
         QVERIFY(import);
         QCOMPARE(import->report.classes.size(), std::size_t{2});
         QVERIFY(import->report.sites.empty());
-        QVERIFY(import->data->warnings.toFix.empty());
+        QVERIFY(import->data->import.warnings.toFix.empty());
         QCOMPARE(countFoundParts(*import->data), kParts);
         QCOMPARE(countDividedParts(*import), 0);
-        const std::string assumption = import->data->warnings.assumptions.at(0).str();
+        const std::string assumption = import->data->import.warnings.assumptions.at(0).str();
         QCOMPARE(assumption.ends_with("each image counts as a part of its own."), photos == 1);
 
         QVERIFY(!import->report.proposal.dataset.import->partPattern.empty());
@@ -121,7 +121,7 @@ private Q_SLOTS:
         const Result<ImportResult> import = inspect();
         QVERIFY(import);
         QCOMPARE(import->report.sites.size(), std::size_t{2});
-        QVERIFY(import->data->warnings.toFix.empty());
+        QVERIFY(import->data->import.warnings.toFix.empty());
         QCOMPARE(countFoundParts(*import->data), 2 * kParts);
         QCOMPARE(countDividedParts(*import), 0);
     }

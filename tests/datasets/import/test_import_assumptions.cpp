@@ -192,10 +192,10 @@ private Q_SLOTS:
         }
         QCOMPARE(sides.size(), std::size_t{48});
         QVERIFY(std::ranges::all_of(sides, [](const auto& each) { return each.second.size() == 1; }));
-        QCOMPARE(asTexts(import.data->warnings.toFix), QStringList());
+        QCOMPARE(asTexts(import.data->import.warnings.toFix), QStringList());
         const QStringList expected{"Images that share a name such as \"tile65400\" count as one part (parts: 48).",
                                    "The folders \"A\", \"B\", \"C\" count as sites."};
-        QCOMPARE(asTexts(import.data->warnings.assumptions), expected);
+        QCOMPARE(asTexts(import.data->import.warnings.assumptions), expected);
         QCOMPARE(countNamedParts(inspected({"dataset.split.keep_similar_together=no"}).report), std::size_t{48});
         QCOMPARE(countNamedParts(inspected({"dataset.import.part_pattern=(none)"}).report), std::size_t{0});
     }
@@ -259,16 +259,16 @@ private Q_SLOTS:
             sides.emplace(partOf.at(sample.name), sample.split);
         }
         QCOMPARE(sides.size(), std::size_t{30});
-        QCOMPARE(asTexts(import.data->warnings.toFix), QStringList());
-        QVERIFY(asTexts(import.data->warnings.assumptions).at(0).endsWith("one part.") ||
-                asTexts(import.data->warnings.assumptions).at(0).endsWith("one part (parts: 30)."));
+        QCOMPARE(asTexts(import.data->import.warnings.toFix), QStringList());
+        QVERIFY(asTexts(import.data->import.warnings.assumptions).at(0).endsWith("one part.") ||
+                asTexts(import.data->import.warnings.assumptions).at(0).endsWith("one part (parts: 30)."));
 
         const std::string value = fieldValue(import.report.proposal, "dataset.import." + key.toStdString());
         QVERIFY2(QString::fromStdString(value).remove(u'"').contains(stored), value.c_str());
         const Result<ImportResult> again = inspectDataset(import.report.proposal);
         QVERIFY(again);
         QCOMPARE(splitAssignmentCsv(again->report), splitAssignmentCsv(import.report));
-        QCOMPARE(asTexts(again->data->warnings.assumptions), asTexts(import.data->warnings.assumptions));
+        QCOMPARE(asTexts(again->data->import.warnings.assumptions), asTexts(import.data->import.warnings.assumptions));
     }
 
     void aRepeatedSerialNumberKeepsItsRowsTogetherAndIsStored_data()
@@ -302,10 +302,10 @@ private Q_SLOTS:
             write({{QString("OK/%1_%2.pgm").arg(i / 8).arg(i % 8).toUtf8(), user_files::image(i)}});
         }
         const ImportResult import = inspected();
-        QCOMPARE(import.data->warnings.toFix.size(), std::size_t{1});
+        QCOMPARE(import.data->import.warnings.toFix.size(), std::size_t{1});
         QCOMPARE(import.report.proposal.dataset.import->partPattern, "");
         const ImportResult answered = inspected(import.report.questions.at(0).choices.at(1).settings);
-        QCOMPARE(asTexts(answered.data->warnings.toFix), QStringList());
+        QCOMPARE(asTexts(answered.data->import.warnings.toFix), QStringList());
         QCOMPARE(answered.report.proposal.dataset.import->partPattern, "field2");
     }
 
@@ -338,7 +338,7 @@ private Q_SLOTS:
         }
         const ImportResult import = inspected();
         QVERIFY(!import.report.questions.empty());
-        QCOMPARE(!import.data->warnings.toFix.empty(), blocks);
+        QCOMPARE(!import.data->import.warnings.toFix.empty(), blocks);
     }
 
     void imagesOfOneClassAreNotTakenAsGoodUnasked_data()
@@ -364,7 +364,7 @@ private Q_SLOTS:
         m_source = source;
         write(exposures(name, 0, 30, 1));
         const ImportResult import = inspected();
-        QCOMPARE(!import.data->warnings.toFix.empty(), isAsked);
+        QCOMPARE(!import.data->import.warnings.toFix.empty(), isAsked);
         for (const Question& question : import.report.questions) {
             QVERIFY(inspected(question.choices.front().settings).report.questions.empty());
             QVERIFY(refusal(question.choices.back().settings).contains("fewer than two classes"));
@@ -439,7 +439,7 @@ private Q_SLOTS:
         QVERIFY(warning->text.str().ends_with("five folds would test all 20 of them"));
         QVERIFY(warning->remedy);
         const ImportResult folded = inspected(warning->remedy.value_or(Question::Choice()).settings);
-        QVERIFY(!folded.data->hasGivenTest);
+        QVERIFY(!folded.data->import.hasGivenTest);
         QCOMPARE(folded.report.defectCount(), std::size_t{20});
         QVERIFY(!warnsOf(folded.report, DataWarning::Kind::tooFewSamples));
         QCOMPARE(std::ranges::count(folded.report.layout.levels, FolderRole::split, &FolderLevel::role), 0);
@@ -452,7 +452,7 @@ private Q_SLOTS:
             const ImportResult import = inspected();
             QVERIFY(columnNamed(import.report, "Category").role == Column::Role::label);
             QVERIFY(columnNamed(import.report, name).role == Column::Role::unused);
-            QCOMPARE(asTexts(import.data->warnings.toFix), QStringList());
+            QCOMPARE(asTexts(import.data->import.warnings.toFix), QStringList());
         }
     }
 

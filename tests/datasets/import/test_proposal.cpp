@@ -119,7 +119,7 @@ void TestProposal::theDurationIsNearTheMeasuredOne()
     };
     scenario.model.backbone = "dinov2-small";
     scenario.stop.steps = 450;
-    data.hasGivenTest = false;
+    data.import.hasGivenTest = false;
     data.groupNames = {"A", "B", "C"};
     data.train.labels.resize(663);
     data.shape = {1, 252, 210};

@@ -222,12 +222,12 @@ void TestUserImport::theUploadIsTheSizeOfTheSourceFiles()
             }
         }
         QVERIFY(expected > 0);
-        QCOMPARE(data->sourceBytes, expected);
+        QCOMPARE(data->import.sourceBytes, expected);
     }
     spec.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
     const DatasetPtr rows = *load(spec);
     const double uploadedShare = 1.0 - double(rows->test.count()) / 100.0;
-    QVERIFY(std::abs(double(rows->sourceBytes) - uploadedShare * double(table.size())) <= 20.0);
+    QVERIFY(std::abs(double(rows->import.sourceBytes) - uploadedShare * double(table.size())) <= 20.0);
 }
 
 void TestUserImport::givenSplitsAreKeptAndLeaksExcluded()

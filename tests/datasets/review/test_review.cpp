@@ -152,7 +152,7 @@ class TestReview : public QObject {
             }
         }
         if (warnings != nullptr) {
-            *warnings = data->warnings;
+            *warnings = data->import.warnings;
         }
         return labels;
     }

@@ -18,7 +18,7 @@ using Values = std::vector<float>;
 
 Result<PreparedRows> prepared(const Dataset& trained, const QByteArray& csv)
 {
-    return applyTablePreprocessing(*trained.preprocessing.table(), test::bytesOf(csv), "b.csv");
+    return applyTablePreprocessing(*trained.import.preprocessing.table(), test::bytesOf(csv), "b.csv");
 }
 
 }  // namespace
@@ -37,7 +37,7 @@ private Q_SLOTS:
         QCOMPARE(data.test.values, (Values{900, 0, 0}));
         QCOMPARE(data.train.origins.back().imputedInputs, std::vector<std::uint32_t>{0});
         QVERIFY(data.train.origins.front().imputedInputs.empty());
-        QCOMPARE(data.labelColumn, std::string("class"));
+        QCOMPARE(data.import.labelColumn, std::string("class"));
     }
 
     void smallDifferencesBetweenLargeNumbersSurvive()
@@ -52,8 +52,8 @@ private Q_SLOTS:
         spec.import->columns = {"kind", "x"};
         spec.import->categories = {{"kind", {"m", "k"}}};
         spec.import->fill = {{"x", 2.0}};
-        QVERIFY(test::trainingSetFromTable("x,kind,class\n1.5,k,a\n3,k,b\n", spec).preprocessing ==
-                test::trainingSetFromTable("class;kind;note;x\na;m;p;7,5\nb;m;q;7,5\n", spec).preprocessing);
+        QVERIFY(test::trainingSetFromTable("x,kind,class\n1.5,k,a\n3,k,b\n", spec).import.preprocessing ==
+                test::trainingSetFromTable("class;kind;note;x\na;m;p;7,5\nb;m;q;7,5\n", spec).import.preprocessing);
     }
 
     void anotherTableIsTreatedAlike()
@@ -74,7 +74,7 @@ private Q_SLOTS:
         const std::array deviation{2.0F};
         const QByteArray csv = "x,kind\nOVER,k\n65 Ω,k\n9.9E+37,k\n-9999,k\n\"1,152\",k\n3\n,k\n500,k\n3,new\n3,k\n";
         const auto rows =
-            applyTablePreprocessing(*data.preprocessing.table(), test::bytesOf(csv), "b.csv", {mean, deviation});
+            applyTablePreprocessing(*data.import.preprocessing.table(), test::bytesOf(csv), "b.csv", {mean, deviation});
         QByteArray outcomes;
         for (std::size_t row = 0; row < rows->rowNumbers.size(); ++row) {
             if (!rows->rejections[row].text.empty()) {

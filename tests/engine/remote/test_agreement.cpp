@@ -134,7 +134,7 @@ private Q_SLOTS:
         }
         for (const std::size_t self : {0, 1}) {
             const DatasetPtr data = *load(*agree(sites, self, StudyRecipe::linearTable, own[self]));
-            QCOMPARE(data->preprocessing.table()->columns.at(0).offset, sites[0].columns[0].nominal);
+            QCOMPARE(data->import.preprocessing.table()->columns.at(0).offset, sites[0].columns[0].nominal);
             QVERIFY(std::abs(profileFold(*data).columns.at(0).deviation - 0.1) < 0.03);
         }
     }

@@ -109,7 +109,7 @@ private Q_SLOTS:
         const DatasetPtr data = loadConsentedData(samples, m_own, m_own, loadFiles)->data;
         QVERIFY(data);
         QCOMPARE(listSamples(*data).size(), 60U);
-        QVERIFY(data->warnings.toFix.empty());
+        QVERIFY(data->import.warnings.toFix.empty());
     }
 
     void aCameraThatKeepsSavingAddsNothing()

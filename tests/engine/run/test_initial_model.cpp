@@ -232,8 +232,9 @@ private Q_SLOTS:
             auto settings = R"({"kind": "images", "height": 12, "width": 12, "colour": "grey", "fit": "cut",
                                 "range": [0, 4095], "pixel_types": ["uint16"]})"_json;
             settings.update(changes);
-            return changed(stripes(),
-                           [&](Dataset& data) { data.preprocessing = parsePreprocessing(settings.dump()).value(); });
+            return changed(stripes(), [&](Dataset& data) {
+                data.import.preprocessing = parsePreprocessing(settings.dump()).value();
+            });
         };
         train("images", prepared(nlohmann::json::object()));
         QVERIFY(modelAtStart("images", prepared({{"pixel_types", {"uint8"}}, {"range", {0, 65535}}})));
@@ -257,10 +258,10 @@ private Q_SLOTS:
 
         const auto withFirstColumn = [&](const char* key, const nlohmann::json& value) {
             return changed(tableOf(csv), [&](Dataset& data) {
-                auto settings = nlohmann::json::parse(toJson(data.preprocessing));
+                auto settings = nlohmann::json::parse(toJson(data.import.preprocessing));
                 settings["columns"][0][key] = value;
                 settings["columns"][0]["usual"] = 0;
-                data.preprocessing = parsePreprocessing(settings.dump()).value();
+                data.import.preprocessing = parsePreprocessing(settings.dump()).value();
             });
         };
         VERIFY_REFUSED(modelAtStart("table", withFirstColumn("categories", nlohmann::json::array({"a"}))),

@@ -408,7 +408,7 @@ void TestScoredModels::centralizedTrainingPaysForTheUpload()
     QCOMPARE(run.summary.bytesToTarget, std::optional(run.summary.totalBytes()));
     QVERIFY(isClose(run.summary.dataUpload.seconds, 0.002 + (2560 + 2 * 66) * 8e-6));
     Dataset fromFiles = *brightDefects();
-    fromFiles.sourceBytes = 12345;
+    fromFiles.import.sourceBytes = 12345;
     QCOMPARE(dataUpload({}, fromFiles).bytes, std::uint64_t{12345 + (9 + 5) * 66});
 }
 

@@ -320,7 +320,7 @@ private Q_SLOTS:
             *parseScenario(R"({"dataset": {"id": "surface", "surface": {"count": 200}, "partition": {"kind": "sites"}},
             "model": {"id": "softmax"}, "workers": {"count": 3, "groups": {"A": [0], "B": [1], "C": [2]}}, "stop": {"steps": 60}})")};
         Dataset images = **datasets::load(options.scenario->dataset);
-        images.hasGivenTest = false;
+        images.import.hasGivenTest = false;
         options.load = [&images](const Scenario&) { return std::make_shared<const Dataset>(images); };
         const Result<Study> whole = runStudy(options);
         QVERIFY2(whole, whole ? "" : whole.error().str().c_str());

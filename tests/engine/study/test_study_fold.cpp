@@ -230,7 +230,7 @@ void TestStudyFold::trainingAloneSharesNothing()
     const TrainedModel second = valueOf(run->trainedModel({1}));
     QCOMPARE(second.sites().size(), 1U);
     QCOMPARE(second.calibration->site, std::string("B"));
-    QVERIFY(second.gaussian()->whitening != data->siteNorms[1].gaussian->whitening);
+    QVERIFY(second.gaussian()->whitening != data->fold->sites[1].gaussian->whitening);
 }
 
 void TestStudyFold::aValidationSetComesFromTheTrainingSamples()
@@ -241,7 +241,7 @@ void TestStudyFold::aValidationSetComesFromTheTrainingSamples()
     QCOMPARE(data->test.pixels, whole->test.pixels);
     QCOMPARE(data->train.count() + data->validation.count(), whole->train.count());
     QCOMPARE(std::set(data->validation.labels.begin(), data->validation.labels.end()).size(), 3U);
-    QVERIFY(data->siteNorms[0].gaussian->scaling.mean != whole->siteNorms[0].gaussian->scaling.mean);
+    QVERIFY(data->fold->sites[0].gaussian->scaling.mean != whole->fold->sites[0].gaussian->scaling.mean);
 }
 
 void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()

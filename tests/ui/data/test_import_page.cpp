@@ -191,7 +191,7 @@ private Q_SLOTS:
         QVERIFY(user::visibleText(window()).contains("5 folds"));
         user::choose(window(), "Role of folder level 1", "training or test");
         settle();
-        QVERIFY(session().found()->data->hasGivenTest);
+        QVERIFY(session().found()->data->import.hasGivenTest);
     }
 
     void theGoodClassIsChosenInTheTable()

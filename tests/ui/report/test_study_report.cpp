@@ -212,7 +212,7 @@ void TestStudyReport::thereAreNoScenarioKeysAndNoCutOffSentences()
     DatasetSpec dataset;
     dataset.path = m_dir.filePath("parts").toStdString();
     dataset.import->levels = {FolderRole::site, FolderRole::label};
-    std::vector<LocalizedText> warnings = (*datasets::load(dataset))->warnings.general;
+    std::vector<LocalizedText> warnings = (*datasets::load(dataset))->import.warnings.general;
     QVERIFY(warnings.front().str().find("dataset.import.classes") != std::string::npos);
     const std::vector<std::string> columns{"temperature of the mold", "pressure of the second stage", "repair code"};
     warnings.push_back({"These columns give the class away: %1.", {formatNameList(columns)}});

@@ -46,7 +46,7 @@ QString rowText(const gossip::LabeledSamples& split, std::size_t number)
 
 QStringList cellTexts(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)
 {
-    const TablePreprocessing* preprocessing = data.preprocessing.table();
+    const TablePreprocessing* preprocessing = data.import.preprocessing.table();
     if (preprocessing == nullptr || split.values.size() < (number + 1) * preprocessing->width()) {
         return {};
     }

@@ -117,7 +117,7 @@ void ClassTable::refresh()
 void ClassTable::fillHeader()
 {
     const std::vector<std::string>& sites = m_session.found()->report.sites;
-    const std::string& labelColumn = m_session.found()->data->labelColumn;
+    const std::string& labelColumn = m_session.found()->data->import.labelColumn;
     const bool isTableWithLabelColumn = !m_session.found()->files && !labelColumn.empty();
     const QString classTitle = isTableWithLabelColumn ? QString::fromStdString(labelColumn) : tr("Class");
     QStringList titles = {classTitle, tr("Examples")};

@@ -61,7 +61,7 @@ QString EarlierWork::correctionsNotice() const
         return tr("Your corrections from “%1” are ignored.").arg(study);
     }
     const CorrectionCounts counts =
-        m_session.isReady() ? m_session.found()->data->warnings.corrections : CorrectionCounts();
+        m_session.isReady() ? m_session.found()->data->import.warnings.corrections : CorrectionCounts();
     return tr("Your corrections from “%1” are applied. %2").arg(study, engineText(correctionsText(counts)));
 }
 

@@ -34,7 +34,7 @@ QString proposedModelText(const Scenario& scenario)
 QString testMethodText(const Dataset& dataset)
 {
     // Without a given test set, the study cross-validates with kStudyFolds folds.
-    if (!dataset.hasGivenTest) {
+    if (!dataset.import.hasGivenTest) {
         return ImportFooter::tr("5 folds");
     }
     // The share is counted, because a split that the source gives does not follow the setting.

@@ -65,7 +65,7 @@ void SamplePanel::showSample(const Study& study, const Review& review,
         // cellTexts() takes a dataset, but the review has only the row's features. This stand-in holds the two members
         // that it reads: the description of the columns, and the row as sample 0.
         Dataset table;
-        table.preprocessing = review.predictions().preprocessing;
+        table.import.preprocessing = review.predictions().preprocessing;
         table.train.values = predicted.values;
         m_view->showText(cellTexts(table, table.train, 0).join(u'\n'));
     }
