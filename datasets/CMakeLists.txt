@@ -17,8 +17,8 @@ gossip_add_module(gossip_datasets_images images images/lists
         images/pixel_levels.cpp images/raster_decoder.cpp
     MODULES gossip_datasets_tables
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB gossip::xxhash)
-gossip_add_module(gossip_datasets_import import
-    HOT_FILES import/image_signature.cpp import/near_duplicates.cpp
+gossip_add_module(gossip_datasets_import import import/image_checks
+    HOT_FILES import/image_checks/crop_proposal.cpp import/image_signature.cpp import/near_duplicates.cpp
     MODULES gossip_datasets_images gossip_study)
 gossip_add_module(gossip_datasets_catalog catalog inference
     MODULES gossip_datasets_builtin gossip_datasets_import

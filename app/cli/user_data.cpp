@@ -61,6 +61,9 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
     if (const std::optional<Scenario> earlier = scenarioOfModel(absolutePath(asked.model.init, "."))) {
         const std::string layersKey = earlier->model.layers.empty() ? "model.id" : "model.layers";
         all.push_back(layersKey + "=" + fieldValue(*earlier, layersKey));
+        if (!earlier->model.backbone.empty()) {
+            all.push_back("model.backbone_blocks=" + fieldValue(*earlier, "model.backbone_blocks"));
+        }
         for (const std::string key : {"model.backbone", "dataset.import.size", "dataset.import.color",
                                       "dataset.import.crop", "dataset.import.fit"}) {
             const std::string value = fieldValue(*earlier, key);
@@ -129,7 +132,8 @@ std::optional<std::size_t> askImportQuestion(const datasets::Question& question)
 
 bool isModelSetting(const std::string& setting)
 {
-    return setting.starts_with("model") || setting.starts_with("training.augment");
+    const bool isAboutBackbone = setting.starts_with("model.backbone_");  // It leaves the proposed model in place.
+    return (setting.starts_with("model") && !isAboutBackbone) || setting.starts_with("training.augment");
 }
 
 bool isImportSetting(const std::string& setting)
@@ -208,7 +212,13 @@ Result<UserData> inspectAfterQuestions(const std::string& path, Settings& settin
     Result<UserData> data = inspectUserData(path, settings, quiet, findUnused);
     GOSSIP_TRY(data);
     const datasets::ImportReport& report = data->import.report;
-    if (!report.questions.empty()) {
+    // An answer that only confirms a default, such as the whole image, leaves its question open.
+    const auto isAnswered = [&settings](const datasets::Question& question) {
+        return std::ranges::any_of(question.choices, [&settings](const datasets::Question::Choice& choice) {
+            return std::ranges::contains_subrange(settings, choice.settings);
+        });
+    };
+    if (!report.questions.empty() && !isAnswered(report.questions.front())) {
         // An answer can settle the other questions or raise new ones, so the data are inspected again after each.
         const datasets::Question& question = report.questions.front();
         if (const std::optional<std::size_t> answer = askImportQuestion(question)) {

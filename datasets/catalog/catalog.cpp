@@ -466,10 +466,12 @@ Result<DatasetPtr> withFeatures(const DatasetPtr& dataset, const ModelSpec& mode
 try {
     BackbonePtr backbone;
     if (!model.backbone.empty()) {
-        GOSSIP_TRY_ASSIGN(backbone, loadBackbone(model.backbone));
+        GOSSIP_TRY_ASSIGN(backbone, loadBackbone(model.backbone, model.backboneSpec));
     }
-    const auto checksumOf = [](const BackbonePtr& each) { return each ? each->checksum : std::string(); };
-    if (checksumOf(backbone) == checksumOf(dataset->backbone)) {
+    const auto identityOf = [](const BackbonePtr& each) {
+        return each ? std::pair(each->checksum, each->spec) : std::pair<std::string, BackboneSpec>();
+    };
+    if (identityOf(backbone) == identityOf(dataset->backbone)) {
         return dataset;
     }
     const auto copy = std::make_shared<Dataset>(*dataset);

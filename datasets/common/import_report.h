@@ -42,6 +42,7 @@ struct ImportReport {
     std::string goodClass;                  ///< The defect-free class; empty if there is none.
     std::vector<std::string> sites;         ///< Empty if the data name none.
     std::vector<SizeReport> sizes;          ///< Image sizes after cropping and before scaling, most frequent first.
+    bool hasSpareDetail = false;            ///< See DataWarnings::hasSpareDetail.
     std::vector<Sample> samples;
     /// Those that are open. The one about a table's class column comes first, and then the ones that block.
     std::vector<Question> questions;

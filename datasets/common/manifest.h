@@ -102,7 +102,19 @@ struct Layout {
 /// Something that only the user can know. A question is asked until the settings answer it.
 /// To block means that the question is listed in DataWarnings::toFix; a safe one is only listed as an assumption.
 struct Question {
-    enum class Kind { classColumn, classes, sites, goodClass, timeOrder, part, masks, similarImages, leak, format };
+    enum class Kind {
+        classColumn,
+        classes,
+        sites,
+        goodClass,
+        timeOrder,
+        part,
+        masks,
+        similarImages,
+        leak,
+        format,
+        crop
+    };
     struct Choice {
         LocalizedText label;                ///< The text of the button.
         std::vector<std::string> settings;  ///< As for `--set`: each has the form KEY=VALUE.
@@ -115,6 +127,7 @@ struct Question {
     std::vector<std::size_t> samples = {};  ///< Indices of samples that illustrate the question.
     /// States the first choice in a sentence. A safe question needs it if its text cannot be understood by itself.
     LocalizedText assumption = {};
+    ImageArea area = {};  ///< The rectangle to draw on its samples, unless it is the whole image.
 };
 
 /// A problem with the data that the user should know about before training.

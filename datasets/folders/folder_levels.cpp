@@ -63,6 +63,12 @@ bool isUnlikeSite(const std::string& name)
     return hasOtherWord || containsDigit(folded) || splitOfFolder(name).has_value();
 }
 
+bool areUnlikeKinds(const std::set<std::string>& names)
+{
+    constexpr std::size_t kMaxProposedKinds = 30;
+    return names.size() > kMaxProposedKinds || areUnlikeClasses(names) || std::ranges::any_of(names, isUnlikeSite);
+}
+
 void applyClassFolder(Sample& sample, std::string_view folder)
 {
     sample.foundClass = cleanName(folder);
@@ -139,6 +145,9 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
             level.dependsOnOpenPart = true;
         } else if (isPartOpen && level.holdsDates()) {
             level.dependsOnOpenPart = true;
+        } else if (dividesOnlyDefects(level) && !levelOf(FolderRole::kind) && !areUnlikeKinds(level.names)) {
+            level.role = FolderRole::kind;
+            level.isInDoubt = true;
         } else {
             proposeSiteOrPart(level);
         }
@@ -215,6 +224,20 @@ bool FolderLevels::Level::holdsDates() const
     return std::ranges::all_of(folders, [](const std::string& folder) {
         return dateInFolders(folder) != dateInFolders(folderPartOf(folder));
     });
+}
+
+/// Returns true if the class level has a folder of good parts, and all folders of \p level lie in its other folders.
+bool FolderLevels::dividesOnlyDefects(const Level& level) const
+{
+    const auto isGood = [](std::string_view name) {
+        return meaningOfClassName(std::string(name)) == ClassMeaning::good;
+    };
+    const std::optional<std::size_t> classLevel = levelOf(FolderRole::label);
+    if (!classLevel || &level <= &m_levels[*classLevel] || std::ranges::none_of(m_levels[*classLevel].names, isGood)) {
+        return false;
+    }
+    return std::ranges::none_of(level.folders,
+                                [&](const std::string& folder) { return isGood(pathComponents(folder)[*classLevel]); });
 }
 
 void FolderLevels::proposeSplit(Level& level)
@@ -338,6 +361,12 @@ void FolderLevels::applyTo(Sample& sample) const
             part.append("/").append(path[i]);
         }
     }
+    const std::optional<std::size_t> kindLevel = levelOf(FolderRole::kind);
+    if (kindLevel && sample.isUsable() && meaningOfClassName(sample.foundClass) != ClassMeaning::good) {
+        if (std::string kind = cleanName(path[*kindLevel]); !kind.empty()) {
+            sample.foundClass = std::move(kind);
+        }
+    }
     if (!part.empty()) {
         // Each site numbers its own lots, but a lot spans several classes.
         sample.part = sample.site.empty() ? part.substr(1) : sample.site + part;
@@ -415,6 +444,14 @@ Question FolderLevels::askAboutSites(std::size_t level) const
         asked.assumption = {GOSSIP_TEXT("The folders %1 count as sites."), {namesAt(level)}};
     }
     const FolderRole current = m_levels[level].role;
+    if (current == FolderRole::kind) {
+        asked.kind = Question::Kind::classes;
+        asked.text = {GOSSIP_TEXT("Are these folders kinds of defect?"), {}};
+        asked.detail = {GOSSIP_TEXT("The folders are %1. The result counts the missed defects of each kind."),
+                        {namesAt(level)}};
+        asked.isSafe = true;
+        asked.assumption = {GOSSIP_TEXT("The folders %1 count as kinds of defect."), {namesAt(level)}};
+    }
     const auto offer = [&](FolderRole role, const char* label) {
         const Question::Choice choice{{label, {}}, {settingWith(level, role)}};
         if (role == current) {
@@ -423,7 +460,12 @@ Question FolderLevels::askAboutSites(std::size_t level) const
             asked.choices.push_back(choice);
         }
     };
-    offer(FolderRole::site, GOSSIP_TEXT("They are sites"));
+    if (dividesOnlyDefects(m_levels[level]) && levelOf(FolderRole::kind).value_or(level) == level) {
+        offer(FolderRole::kind, GOSSIP_TEXT("They are kinds of defect"));
+    }
+    if (current != FolderRole::kind) {
+        offer(FolderRole::site, GOSSIP_TEXT("They are sites"));
+    }
     offer(FolderRole::part, GOSSIP_TEXT("They are parts or lots"));
     offer(FolderRole::ignore, GOSSIP_TEXT("Ignore these folders"));
     if (current == FolderRole::split) {

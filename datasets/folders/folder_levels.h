@@ -30,7 +30,8 @@ std::string folderNamesOf(const FolderLevel& level);
 ///    folders that are named after dates are ignored.
 /// 5. Any further level is asked about, as is a class level that is named like something else. There is no question
 ///    if all folders of the level are named as sites, such as site_A and site_B. The question is safe for a
-///    few plain names above the classes, as in Osaka/OK and Nagoya/OK.
+///    few plain names above the classes, as in Osaka/OK and Nagoya/OK. It is also safe for folders that
+///    divide only the defects, as in good/ beside defective/crack/, which are their kinds.
 class FolderLevels {
 public:
     /// \param samples  Only the usable ones count. If a list or pattern has given them classes, no level is the class.
@@ -72,6 +73,7 @@ private:
     void collectLevels(std::span<const Sample> samples);
     void proposePartLevels(std::span<const Sample> samples);
     void proposeSplit(Level& level);
+    [[nodiscard]] bool dividesOnlyDefects(const Level& level) const;
     [[nodiscard]] std::optional<std::size_t> proposeClassLevel() const;
     void proposeClass();
     void proposeSiteOrPart(Level& level);

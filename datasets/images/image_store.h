@@ -7,6 +7,7 @@
 #include "datasets/io/image_files.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/learning/data/dataset.h"
+#include <span>
 
 /// The third step of importing images, which decodes all files to samples of one size.
 namespace gossip::datasets {
@@ -33,6 +34,13 @@ struct DecodedImages {
     LocalizedText cacheWarning = {};  ///< Why the result could not be cached; empty if there is nothing to report.
     bool has16BitImages = false;      ///< True if any image has more than 8 bits. Only then are the levels valid.
     PixelLevels levels = {};          ///< The values that have become black and white in those images.
+
+    /// Returns the gray or the green channel of one image, which stands for its brightness.
+    [[nodiscard]] std::span<const std::uint8_t> grayPlane(std::size_t index) const
+    {
+        const std::size_t area = shape.size() / std::size_t(shape.channels);
+        return std::span(pixels).subspan(index * shape.size() + std::size_t(shape.channels / 2) * area, area);
+    }
 };
 
 /// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported

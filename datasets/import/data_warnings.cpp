@@ -295,7 +295,8 @@ std::vector<LocalizedText> partAssumptions(const ImportReport& report)
     }
     const bool areImages = layout.kind == SourceKind::folders || layout.kind == SourceKind::list;
     if (sentences.empty() && areImages && !report.samples.empty()) {
-        sentences.push_back({GOSSIP_TEXT("No part is named, so each image counts as a part of its own."), {}});
+        sentences.push_back(
+            {GOSSIP_TEXT("No part is named, so images that look different count as different parts."), {}});
     }
     return sentences;
 }
@@ -320,6 +321,7 @@ void finishReport(ImportReport& report, bool hasGivenTest)
 DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec)
 {
     DataWarnings warnings;
+    warnings.hasSpareDetail = report.hasSpareDetail;
     warnings.assumptions = partAssumptions(report);
     if (const std::optional<LocalizedText> columns = columnsAssumption(report.layout.columns)) {
         warnings.assumptions.push_back(*columns);

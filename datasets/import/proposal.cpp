@@ -61,10 +61,13 @@ void proposeBackboneImageSize(ImportSpec& import, const ImportReport& report)
     };
     int height = median(&SizeReport::height);
     int width = median(&SizeReport::width);
-    // Without a limit on the side of a patch, the grid has about 256 patches however large the images are.
-    const auto [rows, columns] = patchGrid(height, width, HUGE_VAL);
-    height = std::min({height, rows * Backbone::kPatchSide, Backbone::kMaxImportSide});
-    width = std::min({width, columns * Backbone::kPatchSide, Backbone::kMaxImportSide});
+    // The defects of an object are small beside it, and gain from more patches. Those of small images do not.
+    constexpr int kPatches = 16 * 16;
+    constexpr int kPatchesOfLargeImages = 24 * 24;
+    const bool isLarge = double(height) * width >= kPatchesOfLargeImages * Backbone::kPatchSide * Backbone::kPatchSide;
+    const auto [wholeHeight, wholeWidth] = sizeForPatches(height, width, isLarge ? kPatchesOfLargeImages : kPatches);
+    height = std::min(height, wholeHeight);
+    width = std::min(width, wholeWidth);
     const double scale = std::min(1.0, std::sqrt(kMaxTotalPixels / double(report.samples.size()) / height / width));
     import.height = std::max(kMinSide, int(scale * height));
     import.width = std::max(kMinSide, int(scale * width));

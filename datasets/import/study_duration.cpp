@@ -14,7 +14,7 @@ namespace {
 
 // These are CPU-seconds from the measurements in resources/docs/results/study.md. A step is one of `stop.steps`, with
 // the proposed batch size, and its time covers all runs of the study.
-constexpr double kBackboneSecondsPerPatch = 1.2e-3;  // Including the Gaussians.
+constexpr double kBackboneSecondsPerPatch = 0.35e-3;  // Including the Gaussians.
 constexpr double kHeadSecondsPerStepAndPatch = 0.3e-3;
 constexpr double kSoftmaxSecondsPerStep = 0.5e-3;
 constexpr double kMlpSecondsPerStep = 10e-3;

@@ -6,7 +6,7 @@
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/dataset_builder.h"
 #include "datasets/import/earlier_part_rules.h"
-#include "datasets/import/image_warnings.h"
+#include "datasets/import/image_checks/image_warnings.h"
 #include "datasets/import/near_duplicates.h"
 #include "datasets/import/part_fields.h"
 #include "datasets/io/source.h"

@@ -28,7 +28,7 @@ struct EnumNames<datasets::SourceKind> {
 template <>
 struct EnumNames<datasets::Question::Kind> {
     using enum datasets::Question::Kind;
-    static constexpr std::array<std::pair<datasets::Question::Kind, const char*>, 10> kAll{
+    static constexpr std::array<std::pair<datasets::Question::Kind, const char*>, 11> kAll{
         {{classColumn, "class_column"},
          {classes, "classes"},
          {sites, "sites"},
@@ -38,7 +38,8 @@ struct EnumNames<datasets::Question::Kind> {
          {masks, "masks"},
          {similarImages, "similar_images"},
          {leak, "leak"},
-         {format, "format"}}};
+         {format, "format"},
+         {crop, "crop"}}};
 };
 
 template <>

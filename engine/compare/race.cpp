@@ -27,7 +27,12 @@ Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, 
     // A comparison with a larger model would not train, but a race does, like a single run.
     GOSSIP_TRY_ASSIGN(const ScenarioDocument simulated, scenario.with({"clock=simulated", "network.model_mb=0"}));
     const Scenario& own = simulated.scenario();
-    const ComparisonRequest request{.scenario = simulated, .protocols = {own.protocol.id, rival}, .seeds = {own.seed}};
+    // A study gives training alone the same steps, and its fold must replay exactly.
+    const bool isRaceOfStudy = own.dataset.split.fold > 0 && rival == "isolated";
+    const ComparisonRequest request{.scenario = simulated,
+                                    .protocols = {own.protocol.id, rival},
+                                    .seeds = {own.seed},
+                                    .hasEqualTime = !isRaceOfStudy};
     const DataLoader load = [&data](const Scenario&) { return data; };
     GOSSIP_TRY_ASSIGN(const ComparisonPlan plan, planComparison(request, load));
     GOSSIP_TRY_ASSIGN(const Scenario second, trialScenario(plan, plan.runs.back()));

@@ -28,7 +28,8 @@ enum class RandomPurpose : std::uint32_t {
     search = 15,  ///< The numbers select the streams, so they must not change.
     linkDown,
     pcBusy,
-    pcOff
+    pcOff,
+    prototypes
 };
 
 /// Counter-based generator Philox4x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC 2011).

@@ -328,8 +328,9 @@ std::optional<LocalizedText> studyFoldNote(const Scenario& scenario)
         return std::nullopt;
     }
     return LocalizedText{
-        GOSSIP_TEXT("This replays fold %1 of the study with these settings. Only that fold’s parts are tested and set "
-                    "the thresholds, so quote the study’s page, and export the study’s model for the line."),
+        GOSSIP_TEXT(
+            "This replays fold %1 of the study with these settings. It tests so few parts that a small lead may be "
+            "chance. Quote the study’s page, and export the study’s model for the line."),
         {std::to_string(scenario.dataset.split.fold)}};
 }
 

@@ -79,33 +79,38 @@ void setSiteNorms(const Dataset& dataset, std::size_t site, TrainedModel& model)
     }
 }
 
-/// Returns the calibration of a model that is set to \p ownSite. It lists the sites that have a threshold
-/// and share its Gaussian, and is nullopt if \p ownSite is not among them.
-std::optional<Calibration> calibrationOf(const Detection& detection, const Dataset& dataset, std::size_t ownSite)
+/// Sets \p model to \p ownSite, unless that has no threshold. It gets the sites that have one and share its covariance.
+void calibrate(TrainedModel& model, const Detection& detection, const Dataset& dataset, std::size_t ownSite)
 {
     if (!detection.thresholds[ownSite]) {
-        return std::nullopt;
+        return;
     }
-    Calibration calibration{thresholdAbove(*detection.thresholds[ownSite])};
+    model.calibration = {thresholdAbove(*detection.thresholds[ownSite])};
     if (!dataset.fold) {
-        return calibration;
+        return;
     }
+    model.calibration->site = dataset.groupNames[ownSite];
     const std::vector<SiteNorms>& sites = dataset.fold->sites;
     for (std::size_t site = 0; site < sites.size(); ++site) {
         const auto& [scaling, gaussian] = sites[site];
-        const bool isSameModel = !gaussian || gaussian->whitening == sites[ownSite].gaussian->whitening;
-        if (!detection.thresholds[site] || !isSameModel) {
+        if (!detection.thresholds[site]) {
             continue;
         }
-        SiteCalibration entry{dataset.groupNames[site], thresholdAbove(*detection.thresholds[site]), scaling};
-        if (gaussian) {
-            entry.scaling = gaussian->scaling;
-            entry.heatScale = gaussian->heatScale;
+        const SiteCalibration entry{dataset.groupNames[site], thresholdAbove(*detection.thresholds[site]), scaling};
+        if (!gaussian) {
+            model.calibration->sites.push_back(entry);
+        } else if (gaussian->whitening == sites[ownSite].gaussian->whitening) {
+            model.addSite(entry, *gaussian);
         }
-        calibration.sites.push_back(std::move(entry));
-        calibration.site = dataset.groupNames[ownSite];
     }
-    return calibration;
+}
+
+TrainedModel withoutBackbone(TrainedModel model, const ModelSpec& spec)
+{
+    if (PatchInput* patches = model.patches()) {
+        patches->backboneSource = backboneReference(spec.backbone);
+    }
+    return model;
 }
 
 }  // namespace
@@ -297,13 +302,11 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
         return {};
     }
     TrainedModel model = describe({});
-    const auto leaveOutBackbone = [&] {
-        if (PatchInput* patches = model.patches()) {
-            patches->backboneSource = backboneReference(m_setup.scenario.model.backbone);
-        }
-    };
-    if (!options.writesBackbone) {
-        leaveOutBackbone();
+    // A model with the prototypes of several sites must be exported for one of them before it is passed on.
+    const std::optional<StudyFold>& fold = m_setup.data->dataset->fold;
+    const bool hasSeveralGaussians = fold && fold->sites.size() > 1 && fold->sites.front().gaussian;
+    if (!options.writesBackbone || hasSeveralGaussians) {
+        model = withoutBackbone(std::move(model), m_setup.scenario.model);
     }
     GOSSIP_TRY(saveWithScript(withParameters(model, {}, *output), "model.onnx", folder));
 
@@ -318,7 +321,7 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
         GOSSIP_TRY(saveWithScript(withParameters(model, {}, kept), "before-loss.onnx", folder));
     }
     // There may be many local models, so each gets its backbone and its script only when it is exported.
-    leaveOutBackbone();
+    model = withoutBackbone(std::move(model), m_setup.scenario.model);
     for (const ScoredModel& local : models.local) {
         if (options.writesLocalModels && allFinite(local.parameters)) {
             GOSSIP_TRY_ASSIGN(const std::string onnx, toOnnx(withParameters(model, {local.worker}, local.parameters)));
@@ -349,7 +352,7 @@ TrainedModel RunModels::withParameters(TrainedModel model, ModelChoice choice, c
     setSiteNorms(dataset, site, model);
     if (m_setup.data->detection) {
         // Only a cancellation could make the evaluation fail.
-        model.calibration = calibrationOf(*evaluateParameters(parameters, {})->detection, dataset, site);
+        calibrate(model, *evaluateParameters(parameters, {})->detection, dataset, site);
     }
     model.network.parameters.resize(m_setup.net->parameterCount());
     nn::useOneThread();

@@ -13,14 +13,19 @@ namespace gossip {
 
 namespace {
 
-/// Returns true if the program wrote this document of version 1 for a user's data. It spelled out defaults that a user
-/// has no reason to write, among them one for tables and one for images.
+/// Returns true if the program wrote this document of version 1. It spelled out defaults that a user has no reason to
+/// write.
+bool isStored(const Json& document)
+{
+    return findValue(document, "dataset.label_noise") != nullptr && findValue(document, "recording.every_s") != nullptr;
+}
+
+/// For a user's data, it also spelled out a default for tables and one for images.
 bool isStoredForUserData(const Json& document)
 {
-    constexpr std::array kSpelledOut{"dataset.split.keep_similar_together", "dataset.split.time_order",
-                                     "dataset.label_noise", "recording.every_s"};
+    constexpr std::array kSpelledOut{"dataset.split.keep_similar_together", "dataset.split.time_order"};
     const Json* path = findValue(document, "dataset.path");
-    return path != nullptr && *path != "" &&
+    return path != nullptr && *path != "" && isStored(document) &&
            std::ranges::all_of(kSpelledOut, [&](const char* key) { return findValue(document, key) != nullptr; });
 }
 
@@ -68,6 +73,9 @@ Result<void> scenario::migrate(Json& document)
     }
     if (version == 1) {
         keepPartRuleOfVersion1(document);
+        if (isStored(document) && findValue(document, "model.backbone") != nullptr) {
+            setValueAtPath(document, "model.backbone_precision", "float32");
+        }
         document["schema_version"] = kSchemaVersion;
     }
     return {};

@@ -9,6 +9,7 @@
 /// The versions of the scenario format, and all that brings an older document up to date.
 /// - 1: Gossip Lab up to 4.0. It did not store which field of the file names the import took for the part.
 /// - 2: An empty `dataset.import.part_pattern` means the field that the names suggest, and a proposal stores it.
+///   A backbone computes with 8-bit integers unless `model.backbone_precision` says otherwise.
 namespace gossip {
 
 /// As `dataset.import.part_pattern`, these stand for the pattern that the rule of that version finds in the data.

@@ -291,10 +291,11 @@ void Folds::addGaussians()
             const LabeledSamples& inputs = m_data->modelInputs().*each.split;
             images.back().push_back({.features = inputs.patches[each.index],
                                      .fold = each.fold,
-                                     .isGood = each.label == m_description.goodClass});
+                                     .isGood = each.label == m_description.goodClass,
+                                     .part = each.part});
         }
     }
-    m_gaussians = std::make_shared<Gaussians>(std::move(images));
+    m_gaussians = std::make_shared<Gaussians>(std::move(images), m_data->backbone->taps().size());
 }
 
 /// Gives each sample to a site.
@@ -644,11 +645,19 @@ DatasetPtr Folds::trainingSet(int fold, StudyArm arm, std::optional<std::size_t>
     training.features.classNames = set.classNames;
 
     std::vector<std::size_t> sites;
+    std::size_t samples = 0;
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
         if (!onlySite || site == *onlySite) {
             sites.push_back(site);
-            appendSite(site, training);
+            samples += m_sites[site].members.size();
         }
+    }
+    if (!m_description.isTable) {  // Growing would copy the images again and again.
+        set.train.pixels.reserve(samples * m_data->shape.size());
+        set.test.pixels.reserve(samples * m_data->shape.size());
+    }
+    for (const std::size_t site : sites) {
+        appendSite(site, training);
     }
     const auto allSamples = double(m_data->train.count() + m_data->validation.count() + m_data->test.count());
     set.import.sourceBytes = std::uint64_t(m_description.sourceBytes * double(set.train.count()) / allSamples);

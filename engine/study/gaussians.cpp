@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/gaussians.h"
 
+#include "engine/core/executor.h"
+#include "engine/core/platform/process.h"
+
 #include <algorithm>
+#include <atomic>
+#include <ranges>
+#include <unordered_set>
 
 namespace gossip::study {
 
@@ -18,6 +24,19 @@ std::span<const float> meanOf(const PatchFeatures& image)
     return image.moments.first(image.moments.size() / 2);
 }
 
+/// Returns nullopt as soon as \p shouldContinue returns false.
+std::optional<PatchMoments> addImages(PatchMoments moments, std::span<const GoodImage> images,
+                                      const std::function<bool()>& shouldContinue)
+{
+    for (const GoodImage& image : images) {
+        if (!shouldContinue()) {
+            return std::nullopt;
+        }
+        moments.add(*image.features);
+    }
+    return moments;
+}
+
 bool canEveryFoldFitGaussian(const std::vector<Gaussians::Image>& images)
 {
     constexpr int kMinGoodImages = 2;
@@ -30,46 +49,119 @@ bool canEveryFoldFitGaussian(const std::vector<Gaussians::Image>& images)
     return true;
 }
 
+/// Returns the images by their group. A given test set is the first, and the other parts are dealt to the rest in turn.
+std::array<std::vector<Gaussians::Image>, kStudyFolds> dealIntoGroups(std::vector<Gaussians::Image> images)
+{
+    std::map<std::uint64_t, std::size_t> turnOfPart;
+    for (const bool isGood : {true, false}) {  // The good parts come first, so that they are spread evenly.
+        for (const Gaussians::Image& image : images) {
+            if (image.fold < 0 && image.isGood == isGood) {
+                turnOfPart.try_emplace(image.part, turnOfPart.size());
+            }
+        }
+    }
+    std::array<std::vector<Gaussians::Image>, kStudyFolds> groups;
+    for (Gaussians::Image& image : images) {
+        const std::size_t group = image.fold < 0 ? 1 + turnOfPart.at(image.part) % (kStudyFolds - 1) : image.fold;
+        groups[group].push_back(std::move(image));
+    }
+    return groups;
+}
+
+std::bitset<kStudyFolds> groupsOfFold(int fold)
+{
+    return fold == kAllData ? 0U : 1U << unsigned(fold);
+}
+
+/// Runs \p tasks, and returns true if all of them do.
+bool succeedOn(int threads, const std::vector<std::function<bool()>>& tasks)
+{
+    std::atomic<bool> haveSucceeded = true;
+    Executor executor(threads);
+    for (const std::function<bool()>& task : tasks) {
+        executor.enqueue([&haveSucceeded, &task] {
+            if (haveSucceeded && !task()) {
+                haveSucceeded = false;
+            }
+        });
+    }
+    executor.wait();
+    return haveSucceeded;
+}
+
 }  // namespace
 
-Gaussians::Gaussians(std::vector<std::vector<Image>> sites) : m_sites(sites.size())
+std::vector<GoodImage> Gaussians::Site::goodImagesWithout(Groups heldOut) const
+{
+    std::vector<GoodImage> good;
+    for (std::size_t group = 0; group < groups.size(); ++group) {
+        for (const Image& image : groups[group]) {
+            if (image.isGood && !heldOut[group]) {
+                good.push_back({&image.features, image.part});
+            }
+        }
+    }
+    return good;
+}
+
+/// If one group has all good images of the training, nothing else can judge them.
+Gaussians::Groups Gaussians::Site::heldOutFor(int fold, int group) const
+{
+    const Groups both = groupsOfFold(fold) | groupsOfFold(group);
+    return goodImagesWithout(both).empty() ? groupsOfFold(fold) : both;
+}
+
+Gaussians::Gaussians(std::vector<std::vector<Image>> sites, std::size_t blocks)
+    : m_sites(sites.size()),
+      m_blocks(blocks)
 {
     for (std::size_t i = 0; i < sites.size(); ++i) {
-        Site& site = m_sites[i];
-        site.images = std::move(sites[i]);
-        site.hasGoodImages = canEveryFoldFitGaussian(site.images);
-        if (!site.hasGoodImages) {
-            for (Image& image : site.images) {
+        m_sites[i].hasGoodImages = canEveryFoldFitGaussian(sites[i]);
+        if (!m_sites[i].hasGoodImages) {
+            for (Image& image : sites[i]) {
                 image.isGood = true;
             }
         }
+        m_sites[i].groups = dealIntoGroups(std::move(sites[i]));
     }
 }
 
-std::optional<PatchMoments> Gaussians::moments(Site& site, int fold, const std::function<bool()>& shouldContinue)
+const UsualPatches* Gaussians::usual(Site& site, Groups heldOut, const ShouldContinue& shouldContinue) const
 {
-    // Moments can be added only if they start from the same rough mean, so all are copies of these empty ones.
-    const PatchMoments none(meanOf(site.images.front().features));
-    const Lock lock(site.mutex);
-    if (site.momentsByFold.empty()) {
-        std::map<int, PatchMoments> byFold;
-        for (const Image& image : site.images) {
-            if (!shouldContinue()) {
+    return site.without[heldOut.to_ulong()].get([&]() -> std::optional<UsualPatches> {
+        // Moments can be added only if they start from the same rough mean, so all are copies of these empty ones.
+        const PatchMoments none(meanOf(*site.goodImagesWithout({}).front().features), m_blocks);
+        PatchMoments training = none;
+        for (int group = 0; group < kStudyFolds; ++group) {
+            if (heldOut[group]) {
+                continue;
+            }
+            const PatchMoments* moments = site.moments[group].get(
+                [&] { return addImages(none, site.goodImagesWithout(~groupsOfFold(group)), shouldContinue); });
+            if (moments == nullptr) {
                 return std::nullopt;
             }
-            if (image.isGood) {
-                byFold.try_emplace(image.fold, none).first->second.add(image.features);
+            training.add(*moments);
+        }
+        return training.describe(site.goodImagesWithout(heldOut), shouldContinue);
+    });
+}
+
+bool Gaussians::findPrototypes(std::span<const int> folds, const ShouldContinue& shouldContinue) const
+{
+    std::vector<std::function<bool()>> tasks;
+    for (Site& site : m_sites) {
+        std::unordered_set<Groups> needed;
+        for (const int fold : folds) {
+            for (int group = 0; group <= kAllData; ++group) {
+                needed.insert(site.heldOutFor(fold, group));
             }
         }
-        site.momentsByFold = std::move(byFold);
-    }
-    PatchMoments training = none;
-    for (const auto& [otherFold, sums] : site.momentsByFold) {
-        if (otherFold != fold) {
-            training.add(sums);
+        for (const Groups heldOut : needed) {
+            tasks.emplace_back([&, heldOut] { return usual(site, heldOut, shouldContinue) != nullptr; });
         }
     }
-    return training;
+    return succeedOn(threadBudget(), tasks);
 }
 
 CovarianceSum Gaussians::sum(int fold) const
@@ -77,7 +169,7 @@ CovarianceSum Gaussians::sum(int fold) const
     CovarianceSum all;
     for (Site& site : m_sites) {
         if (site.hasGoodImages) {
-            all.add(moments(site, fold, alwaysContinue)->covariance());
+            all.add(usual(site, groupsOfFold(fold), alwaysContinue)->covariance);
         }
     }
     return all;
@@ -85,87 +177,94 @@ CovarianceSum Gaussians::sum(int fold) const
 
 bool Gaussians::setPooled(int fold, CovarianceSum pooled)
 {
-    // This fit only tests the sum, so any mean of the right size will do. fit() relies on the test, and does not expect
-    // a failure.
-    const std::span<const float> mean = meanOf(m_sites.front().images.front().features);
-    if (pooled.images > 0 && !fitGaussian({mean.begin(), mean.end()}, pooled)) {
+    if (pooled.images > 0 && !fitGaussian(*usual(m_sites.front(), groupsOfFold(fold), alwaysContinue), pooled)) {
         return false;
     }
     m_pooled[fold] = std::move(pooled);
     return true;
 }
 
-CovarianceSum Gaussians::pooledCovariance(int fold) const
+data::PatchGaussian Gaussians::gaussianWithout(Site& site, StudyArm arm, int fold, Groups heldOut) const
 {
-    if (m_pooled.contains(fold)) {
-        return m_pooled.at(fold);
+    const UsualPatches& own = *usual(site, heldOut, alwaysContinue);
+    std::optional<data::PatchGaussian> gaussian;
+    if (arm != StudyArm::local) {
+        CovarianceSum pooled = m_pooled.contains(fold) ? m_pooled.at(fold) : sum(fold);
+        const bool hasOtherTerm = site.hasGoodImages && heldOut != groupsOfFold(fold);
+        if (hasOtherTerm && pooled.subtract(usual(site, groupsOfFold(fold), alwaysContinue)->covariance)) {
+            pooled.add(own.covariance);
+        }
+        gaussian = fitGaussian(own, pooled);
     }
-    return sum(fold);
+    // Without a pooled one, this is the local arm, or no site has contributed.
+    return gaussian.or_else([&own] { return fitGaussian(own, own.covariance); }).value();
 }
 
-const Gaussians::Fit* Gaussians::fit(Site& site, StudyArm arm, int fold,
-                                     const std::function<bool()>& shouldContinue) const
+const Gaussians::Distances* Gaussians::distances(Site& site, StudyArm arm, int fold, int group,
+                                                 const ShouldContinue& shouldContinue) const
 {
-    const bool isLocal = arm == StudyArm::local;
-    FitsByFold& fits = isLocal ? site.localFits : site.pooledFits;
-    Fit& result = fits[std::size_t(fold)];
-    const Lock lock(result.mutex);
-    if (!result.images.empty()) {
-        return &result;
-    }
-    const PatchMoments own = *moments(site, fold, alwaysContinue);
-    CovarianceSum covariance;
-    if (!isLocal) {
-        covariance = pooledCovariance(fold);
-    }
-    // This is the local arm, or no site has contributed to the pooled covariance.
-    if (covariance.images == 0) {
-        covariance = own.covariance();
-    }
-    const auto gaussian = std::make_shared<data::PatchGaussian>(fitGaussian(own.mean(), covariance).value());
-    std::vector<std::vector<float>> distances;
-    std::vector<std::vector<float>> ofGoodImages;
-    for (const Image& image : site.images) {
-        if (!shouldContinue()) {
-            return nullptr;
+    // A group that is held out from all data is judged as in the fold that tests it.
+    const int judging = fold == kAllData ? group : fold;
+    return site.of(arm).distances[judging][group].get([&]() -> std::optional<Distances> {
+        const data::PatchGaussian gaussian = gaussianWithout(site, arm, judging, site.heldOutFor(judging, group));
+        Distances all;
+        for (const Image& image : site.groups[group]) {
+            if (!shouldContinue()) {
+                return std::nullopt;
+            }
+            all.push_back(logDistances(gaussian, image.features));
         }
-        distances.push_back(logDistances(*gaussian, image.features));
-        if (image.isGood && image.fold != fold) {
-            ofGoodImages.push_back(distances.back());
-        }
-    }
-    gaussian->heatScale = fitHeatScale(ofGoodImages);
-    for (std::size_t i = 0; i < distances.size(); ++i) {
-        const PatchFeatures& image = site.images[i].features;
-        result.images[image.values.data()] = withGaussian(image, gaussian, std::move(distances[i]));
-    }
-    return &result;
+        return all;
+    });
 }
 
-bool Gaussians::prepare(StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const
+const Gaussians::Fit& Gaussians::fit(Site& site, StudyArm arm, int fold) const
 {
-    // The moments of all sites come first, because a fit would compute them without a way to stop.
+    return *site.of(arm).fits[fold].get([&] {
+        const auto forEachImage = [&](const auto& visit) {
+            for (int group = 0; group < kStudyFolds; ++group) {
+                for (const auto& [image, ofImage] :
+                     std::views::zip(site.groups[group], *distances(site, arm, fold, group, alwaysContinue))) {
+                    visit(image, ofImage);
+                }
+            }
+        };
+        Distances ofGoodImages;
+        forEachImage([&](const Image& image, const std::vector<float>& ofImage) {
+            if (image.isGood && image.fold != fold) {
+                ofGoodImages.push_back(ofImage);
+            }
+        });
+        const auto gaussian =
+            std::make_shared<data::PatchGaussian>(gaussianWithout(site, arm, fold, groupsOfFold(fold)));
+        gaussian->heatScale = fitHeatScale(ofGoodImages);
+        Fit result{gaussian, {}};
+        forEachImage([&](const Image& image, const std::vector<float>& ofImage) {
+            result.images[image.features.values.data()] = withGaussian(image.features, gaussian, ofImage);
+        });
+        return result;
+    });
+}
+
+bool Gaussians::prepare(StudyArm arm, int fold, int threads, const ShouldContinue& shouldContinue) const
+{
+    std::vector<std::function<bool()>> tasks;
     for (Site& site : m_sites) {
-        if (!moments(site, fold, shouldContinue)) {
-            return false;
+        for (int group = 0; group < kStudyFolds; ++group) {
+            tasks.emplace_back([&, group] { return distances(site, arm, fold, group, shouldContinue) != nullptr; });
         }
     }
-    for (Site& site : m_sites) {
-        if (fit(site, arm, fold, shouldContinue) == nullptr) {
-            return false;
-        }
-    }
-    return true;
+    return succeedOn(threads, tasks);
 }
 
 std::shared_ptr<const data::PatchGaussian> Gaussians::of(std::size_t site, StudyArm arm, int fold) const
 {
-    return withHeat(site, arm, fold, m_sites[site].images.front().features).gaussian;
+    return fit(m_sites[site], arm, fold).gaussian;
 }
 
 const PatchFeatures& Gaussians::withHeat(std::size_t site, StudyArm arm, int fold, const PatchFeatures& image) const
 {
-    return fit(m_sites[site], arm, fold, alwaysContinue)->images.at(image.values.data());
+    return fit(m_sites[site], arm, fold).images.at(image.values.data());
 }
 
 }  // namespace gossip::study

@@ -5,14 +5,21 @@
 #include "engine/learning/backbone/patch_gaussian.h"
 #include "engine/study/study.h"
 
+#include <bitset>
 #include <functional>
 #include <map>
 
 namespace gossip::study {
 
 /// The Gaussians of a study's good patches, for each site and fold: from the site's own covariance for StudyArm::local,
-/// and from the pooled one for the other arms. Mean and heat scale always belong to the site, and no Gaussian has seen
-/// its fold. They are computed when they are first needed, which takes milliseconds per image.
+/// and from the pooled one for the other arms. Prototypes, mean and heat scale always belong to the site.
+///
+/// No image gets its heat map from a Gaussian that has seen it, since good training images would then look more usual
+/// than new ones, and the head would learn from that gap. A site's parts form five groups, which are its folds if it
+/// has them. While a fold trains, each other group is held out in turn. For that, a site replaces only its own term of
+/// the pooled covariance, and sends nothing more.
+///
+/// Everything is computed when it is first needed, which takes milliseconds per image.
 /// Threading: thread-safe, except for setPooled().
 class Gaussians {
 public:
@@ -20,10 +27,19 @@ public:
         PatchFeatures features;
         int fold = -1;  ///< See Folds::Member.
         bool isGood = false;
+        std::uint64_t part = 0;
     };
+    using ShouldContinue = std::function<bool()>;
 
     /// \param sites  The images of each site on this PC.
-    explicit Gaussians(std::vector<std::vector<Image>> sites);
+    /// \param blocks  The number of the backbone's blocks that give features.
+    Gaussians(std::vector<std::vector<Image>> sites, std::size_t blocks);
+
+    /// Finds the prototypes that the trainings of \p folds need, on all cores. This and prepare() return false as soon
+    /// as \p shouldContinue does. They are optional, but the other members would do their work without a way to stop.
+    bool findPrototypes(std::span<const int> folds, const ShouldContinue& shouldContinue) const;
+    /// Computes what of() and withHeat() need for a training, on this many \p threads.
+    bool prepare(StudyArm arm, int fold, int threads, const ShouldContinue& shouldContinue) const;
 
     /// Returns what the sites on this PC contribute to the pooled covariance.
     [[nodiscard]] CovarianceSum sum(int fold) const;
@@ -31,40 +47,70 @@ public:
     /// \p pooled is no covariance of these features.
     bool setPooled(int fold, CovarianceSum pooled);
 
-    /// Computes what of() and withHeat() need for a training. Returns false as soon as \p shouldContinue does.
-    bool prepare(StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const;
+    /// Returns the Gaussian of all images that \p fold trains on.
     [[nodiscard]] std::shared_ptr<const data::PatchGaussian> of(std::size_t site, StudyArm arm, int fold) const;
-    /// Returns one of the site's images with its Gaussian and that heat map.
+    /// Returns one of the site's images with the scaling of that Gaussian, and with its heat map.
     [[nodiscard]] const PatchFeatures& withHeat(std::size_t site, StudyArm arm, int fold,
                                                 const PatchFeatures& image) const;
 
 private:
-    struct Fit {
-        Mutex mutex;
-        /// By the address of their values. Empty until the fit is complete.
-        std::map<const std::int16_t*, PatchFeatures> images;
+    /// A value that is computed once, unless that is stopped.
+    template <class Value>
+    class Cached {
+    public:
+        /// \param compute  Returns nullopt if it was stopped, and this function then returns null.
+        const Value* get(const auto& compute)
+        {
+            const Lock lock(m_mutex);
+            if (!m_value) {
+                m_value = compute();
+            }
+            return m_value ? &*m_value : nullptr;
+        }
+
+    private:
+        Mutex m_mutex;
+        std::optional<Value> m_value;
     };
-    using FitsByFold = std::array<Fit, kAllData + 1>;
+
+    using Groups = std::bitset<kStudyFolds>;
+    using Distances = std::vector<std::vector<float>>;  ///< The logDistances() of each image of a group.
+
+    struct Fit {
+        std::shared_ptr<const data::PatchGaussian> gaussian;
+        std::map<const std::int16_t*, PatchFeatures> images;  ///< By the address of their values.
+    };
+
+    struct Arm {
+        std::array<std::array<Cached<Distances>, kStudyFolds>, kStudyFolds> distances;  ///< By fold and group.
+        std::array<Cached<Fit>, kAllData + 1> fits;
+    };
+
     struct Site {
-        std::vector<Image> images;
+        std::array<std::vector<Image>, kStudyFolds> groups;
         /// A site with hardly any good images takes all its images as good, since most patches of a defective one are.
         /// It then has no threshold, and does not contribute to the pooled covariance.
         bool hasGoodImages = false;
-        Mutex mutex;
-        std::map<int, PatchMoments> momentsByFold;  ///< Empty until they are complete.
-        FitsByFold localFits;
-        FitsByFold pooledFits;
+        std::array<Cached<PatchMoments>, kStudyFolds> moments;        ///< Of the good images, by group.
+        std::array<Cached<UsualPatches>, 1U << kStudyFolds> without;  ///< By the Groups that are held out.
+        Arm local;
+        Arm pooled;
+
+        [[nodiscard]] Arm& of(StudyArm arm) { return arm == StudyArm::local ? local : pooled; }
+        [[nodiscard]] std::vector<GoodImage> goodImagesWithout(Groups heldOut) const;
+        /// Returns the groups that are held out to judge \p group in the training of \p fold.
+        [[nodiscard]] Groups heldOutFor(int fold, int group) const;
     };
 
-    /// Returns the moments of the site's good images outside \p fold, or nullopt if \p shouldContinue has returned
-    /// false.
-    static std::optional<PatchMoments> moments(Site& site, int fold, const std::function<bool()>& shouldContinue);
-    /// Returns the sum that setPooled() has given, or else that of this PC.
-    [[nodiscard]] CovarianceSum pooledCovariance(int fold) const;
-    /// Fits the Gaussian unless that has been done. Returns null if \p shouldContinue has returned false.
-    const Fit* fit(Site& site, StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const;
+    // The functions that take shouldContinue return null if it has returned false.
+    const UsualPatches* usual(Site& site, Groups heldOut, const ShouldContinue& shouldContinue) const;
+    [[nodiscard]] data::PatchGaussian gaussianWithout(Site& site, StudyArm arm, int fold, Groups heldOut) const;
+    const Distances* distances(Site& site, StudyArm arm, int fold, int group,
+                               const ShouldContinue& shouldContinue) const;
+    [[nodiscard]] const Fit& fit(Site& site, StudyArm arm, int fold) const;
 
     mutable std::vector<Site> m_sites;
+    std::size_t m_blocks;
     std::map<int, CovarianceSum> m_pooled;
 };
 

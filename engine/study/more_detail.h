@@ -7,9 +7,9 @@
 
 namespace gossip {
 
-/// Returns the study's scenario with images of twice the height and width, up to Backbone::kMaxImportSide, and so up to
-/// four times the patches. It returns nothing for a study on several PCs, and unless a backbone has missed defects in
-/// images that were shrunk much; see resources/docs/decisions.md.
+/// Returns the study's scenario with larger images: four times the patches, or as many as a backbone takes. It returns
+/// nothing for a study on several PCs, and unless a backbone has missed defects in images that were shrunk; see
+/// resources/docs/decisions.md.
 std::optional<Scenario> inMoreDetail(const Study& study);
 
 }  // namespace gossip

@@ -101,6 +101,7 @@ void applyBackboneRecipe(Scenario& scenario, std::optional<std::size_t> defects)
     // That Gaussian describes the patches of good images; see engine/learning/backbone/patch_gaussian.h.
     const bool trustsGaussian = defects && *defects < kManyDefects;
     if (trustsGaussian) {
+        scenario.model.backboneSpec.blocks = 9;  // They find as many defects as 12.
         scenario.training.learningRate = 0.01;
         scenario.training.weightDecay = 0.3;
         setBudget(scenario, /*steps=*/150, kPushesPerWorker);

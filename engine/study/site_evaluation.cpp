@@ -360,7 +360,9 @@ StudyImage SiteEvaluation::exampleImage(std::size_t tested, StudyImage::Outcome 
 {
     const Folds::Member& sample = m_tested[tested];
     std::vector<float> heat;
-    if (outcome != StudyImage::Outcome::missed) {
+    const bool isMarked =
+        m_study.data.goodClass ? mainOutputs()[tested] > mainThreshold() : outcome == StudyImage::Outcome::found;
+    if (isMarked) {
         heat = m_predictions.at(m_study.mainArm()).bySample[tested].heat;
     }
     const ImageShape shape = m_folds.data().shape;

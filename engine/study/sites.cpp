@@ -11,6 +11,19 @@
 
 namespace gossip::study {
 
+namespace {
+
+/// Lets a shared \p model, which has the Gaussian of the first site, hold those of the others for their exports.
+void addSiteGaussians(TrainedModel& model, const StudyData& data, const Gaussians& gaussians, Training training)
+{
+    model.calibration = {.site = data.sites.front().name};
+    for (std::size_t site = 0; site < data.sites.size(); ++site) {
+        model.addSite({.name = data.sites[site].name}, *gaussians.of(site, training.arm, training.fold));
+    }
+}
+
+}  // namespace
+
 Result<StudyData> Sites::open(Scenario& scenario)
 {
     scenario = studyScenario(scenario);
@@ -27,6 +40,26 @@ Result<void> Sites::loadFolds(Scenario& scenario, ColumnStatistics statistics)
     }
     GOSSIP_TRY_ASSIGN(m_before, readPredictedSamples(m_options.folder + kEarlierPredictionsFile));
     GOSSIP_TRY_ASSIGN(m_folds, Folds::make(scenario, data, statistics, keptFolds(m_before.samples, *data)));
+    return {};
+}
+
+Result<void> Sites::prepare(Study& study)
+{
+    std::vector<int> folds;
+    std::ranges::transform(trainingsOf(study), std::back_inserter(folds), &Training::fold);
+    if (m_folds.gaussians() && !m_folds.gaussians()->findPrototypes(folds, m_options.shouldContinue)) {
+        return stoppedError();
+    }
+    return {};
+}
+
+Result<void> Sites::prepareGaussians(Training training) const
+{
+    const int threads = threadBudget() / concurrentTrainings();
+    if (m_folds.gaussians() &&
+        !m_folds.gaussians()->prepare(training.arm, training.fold, threads, m_options.shouldContinue)) {
+        return stoppedError();
+    }
     return {};
 }
 
@@ -66,9 +99,7 @@ Scenario Sites::trainingScenario(const Study& study, Training training, std::siz
 Result<TrainedArm> Sites::trainHere(const Study& study, Training training, std::size_t site) const
 {
     assert(training.fold >= 0);
-    if (m_folds.gaussians() && !m_folds.gaussians()->prepare(training.arm, training.fold, m_options.shouldContinue)) {
-        return stoppedError();
-    }
+    GOSSIP_TRY(prepareGaussians(training));
     std::optional<std::size_t> onlySite;
     if (training.arm == StudyArm::local) {
         onlySite = study.data.isOnSeveralNodes() ? 0 : site;  // On several nodes, m_folds has only this node's site.
@@ -77,6 +108,9 @@ Result<TrainedArm> Sites::trainHere(const Study& study, Training training, std::
     Result<TrainedArm> trained = study::train(trainingScenario(study, training, site), data,
                                               threadBudget() / concurrentTrainings(), m_options.shouldContinue);
     GOSSIP_TRY(trained);
+    if (m_folds.gaussians() && !onlySite && training.fold == study.exportedFold()) {
+        addSiteGaussians(trained->model, study.data, *m_folds.gaussians(), training);
+    }
     GOSSIP_TRY(writeFoldModel(trained->model, study.scenario, modelPath(m_options.folder, training, site)));
     return trained;
 }

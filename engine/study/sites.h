@@ -17,8 +17,9 @@ public:
 
     /// Loads the data, and turns \p scenario into the one that the study trains. A resumed study passes that one again.
     virtual Result<StudyData> open(Scenario& scenario);
-    /// May mark finished trainings as unfinished, by resetting their entries in Study::bytesSent.
-    virtual Result<void> prepare(Study&) { return {}; }
+    /// Does the work that the trainings share. It may mark finished ones as unfinished, by resetting their entries in
+    /// Study::bytesSent.
+    virtual Result<void> prepare(Study& study);
     /// Returns how many calls of train() may run at once.
     [[nodiscard]] virtual int concurrentTrainings() const;
     /// Trains, and stores the models where they will be tested. Returns the traffic in bytes.
@@ -43,6 +44,8 @@ protected:
     /// Returns the scenario of one run.
     /// \param site  Matters only for StudyArm::local, here and in the next function.
     [[nodiscard]] static Scenario trainingScenario(const Study& study, Training training, std::size_t site);
+    /// Computes the heat maps of a training, if the study has any.
+    Result<void> prepareGaussians(Training training) const;
     /// Trains one model on the simulated clock, and stores it.
     Result<TrainedArm> trainHere(const Study& study, Training training, std::size_t site) const;
 

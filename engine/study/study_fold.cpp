@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/study_fold.h"
 
+#include "engine/core/platform/process.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/scenario/measured_network.h"
 #include "engine/study/study_training.h"
@@ -98,12 +99,18 @@ Result<DatasetPtr> study::foldDataset(const Scenario& scenario, const DatasetPtr
     if (split.validationShare > 0.0) {
         folds.holdOutValidation(fold, split.validationShare, split.seed);
     }
-    if (folds.gaussians() && !folds.gaussians()->prepare(StudyArm::gossip, fold, shouldContinue)) {
-        return stoppedError();
+    if (const std::shared_ptr<Gaussians>& gaussians = folds.gaussians()) {
+        if (!gaussians->findPrototypes(std::array{fold}, shouldContinue) ||
+            !gaussians->prepare(StudyArm::gossip, fold, threadBudget(), shouldContinue)) {
+            return stoppedError();
+        }
     }
     const auto set = std::make_shared<Dataset>(*folds.trainingSet(fold));
     if (folds.gaussians() && folds.description().sites.size() > 1) {
-        const auto fitAlone = [folds, fold] { return folds.trainingSet(fold, StudyArm::local); };
+        const auto fitAlone = [folds, fold] {
+            folds.gaussians()->prepare(StudyArm::local, fold, threadBudget(), [] { return true; });
+            return folds.trainingSet(fold, StudyArm::local);
+        };
         set->fold->withoutPooling = std::async(std::launch::deferred, fitAlone).share();
     }
     return DatasetPtr(set);

@@ -38,15 +38,15 @@ LocalizedText studyHeadline(const Study& study)
     }
     const double defects = study.data.scoredDefects();
     if (defects == 0.0) {
-        return {GOSSIP_TEXT("%1 rejects %2 of the good parts. Its misses are unknown."),
+        return {GOSSIP_TEXT("%1 is set to reject %2 of the good parts. Its misses are unknown."),
                 {model, falseAlarmsText(study)}};
     }
     if (defects < kFewDefects) {
-        return {GOSSIP_TEXT("%1 missed %3 of %4 defects and rejects %2 of the good parts."),
+        return {GOSSIP_TEXT("%1 missed %3 of %4 defects and is set to reject %2 of the good parts."),
                 {model, falseAlarmsText(study), formatSampleCount(countMissedDefects(study, arm)),
                  formatSampleCount(defects)}};
     }
-    return {GOSSIP_TEXT("%1 misses %2 of the defects and rejects %3 of the good parts."),
+    return {GOSSIP_TEXT("%1 misses %2 of the defects and is set to reject %3 of the good parts."),
             {model, percent, falseAlarmsText(study)}};
 }
 

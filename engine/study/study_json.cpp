@@ -66,6 +66,7 @@ void studyDataFields(JsonArchive& json, StudyData& data)
     json.field("assumptions", data.warnings.assumptions, localizedTextFields);
     json.field("shortcut", data.warnings.shortcut, localizedTextFields);
     json.field("shrinking", data.warnings.shrinking, localizedTextFields);
+    json.optionalField("has_spare_detail", data.warnings.hasSpareDetail);
     json.field("is_synthetic", data.warnings.isSynthetic);
     json.field("labels_changed", data.warnings.corrections.changed);
     json.field("samples_left_out", data.warnings.corrections.leftOut);

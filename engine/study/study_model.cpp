@@ -76,6 +76,23 @@ ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& mod
     return wilsonInterval(rate, double(samples) * parts / study.data.goodSamples(model.site) + 1.0);
 }
 
+ConfidenceInterval expectedMisses(const Study& study, const StudyModel& model)
+{
+    return wilsonInterval(curveOfModel(study, model).curve[model.point].error,
+                          testedDefectiveParts(study.data, model.site));
+}
+
+double testedDefectiveParts(const StudyData& data, std::size_t site)
+{
+    double parts = 0.0;
+    for (std::size_t kind = 0; kind < data.classes.size(); ++kind) {
+        if (int(kind) != data.goodClass) {
+            parts += data.sites[site].testParts[kind];
+        }
+    }
+    return parts;
+}
+
 Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model)
 {
     const study::Training training{model.arm, study.exportedFold()};
@@ -84,12 +101,18 @@ Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folde
     GOSSIP_TRY(embedBackbone(*trained, study::modelPath(folder, training, model.site)));
     const StudyData& data = study.data;
     trained->goodClass = data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone;
-    trained->calibration = {.isSetByHand = model.point != study.defaultPoint()};  // selectSite() sets the threshold.
+    const std::string& site = data.sites[model.site].name;
+    if (!trained->sites().empty()) {
+        GOSSIP_TRY(selectSite(*trained, site));  // This gives it the site's prototypes.
+    }
+    // The last selectSite() sets the threshold.
+    trained->calibration = {.isSetByHand = model.point != study.defaultPoint(), .site = site};
     // The model warns of a part with fewer views than this. A site that takes fewer views than the others would
     // otherwise get that warning for every part.
     trained->views.count = int(std::min(std::uint32_t(trained->views.count), data.sites[model.site].views));
+    const bool servesAllSites = model.arm != StudyArm::local && trained->gaussian() == nullptr;
     for (const StudyModel& each : studyModels(study, folder)) {
-        const bool isSameModel = each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site);
+        const bool isSameModel = each.arm == model.arm && (servesAllSites || each.site == model.site);
         if (isSameModel) {
             const SiteCurve& result = curveOfModel(study, each);
             const double threshold = thresholdOf(study, {each.arm, each.site, model.point});
@@ -97,7 +120,7 @@ Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folde
                 {data.sites[each.site].name, threshold, result.scaling, result.heatScale});
         }
     }
-    GOSSIP_TRY(selectSite(*trained, data.sites[model.site].name));
+    GOSSIP_TRY(selectSite(*trained, site));
     return trained;
 }
 

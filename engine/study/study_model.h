@@ -26,7 +26,14 @@ double thresholdOf(const Study& study, const StudyModel& model);
 double falseAlarmRateOf(const Study& study, const StudyModel& model);
 /// Returns the false-alarm rate that the site must expect on new parts, given how few have set the threshold.
 ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model);
-/// Reads the model with its backbone. A shared model also carries the settings of the other sites. Blocks.
+
+/// Returns the range of the miss rate at the model's site, which must have tested defects.
+ConfidenceInterval expectedMisses(const Study& study, const StudyModel& model);
+
+/// Returns the number of defects that \p site has tested, without those that share a part or lot with another one.
+double testedDefectiveParts(const StudyData& data, std::size_t site);
+/// Reads the model with its backbone. A shared model without a Gaussian also carries the settings of the other
+/// sites. Blocks.
 Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model);
 
 }  // namespace gossip

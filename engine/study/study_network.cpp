@@ -97,7 +97,7 @@ StudyNetwork timesOfTraining(const MeasuredNetwork& measured, Scenario scenario,
     const double gossipS = std::max(stepsPerSite * stepMs / 1000.0, transferS(network, bytesPerSite + 1.0));
     double poolingS = 0.0;
     if (model.gaussian() != nullptr) {
-        poolingS = gaussianPooling(network, sites, model.network.input.channels).seconds;
+        poolingS = gaussianPooling(network, sites, *model.gaussian()).seconds;
     }
     const double connectedS = poolingS + gossipS + finalAveraging(network, sites, parameters).seconds;
     return {.measured = measured,

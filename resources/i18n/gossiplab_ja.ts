@@ -458,6 +458,10 @@
         <source>After reaching %1, it fell to %2 for a while.</source>
         <translation>%1に達した後、一時%2まで下がりました。</translation>
     </message>
+    <message>
+        <source>%1 finds %2 of the defects</source>
+        <translation>「%1」は不良の%2を検出しました</translation>
+    </message>
 </context>
 <context>
     <name>SiteQuestion</name>
@@ -1695,10 +1699,6 @@
     <message>
         <source>32 bits, signed</source>
         <translation>符号付き32ビット</translation>
-    </message>
-    <message>
-        <source>The image preprocessing is stored in a format that this version cannot read</source>
-        <translation>画像の前処理の設定が、このバージョンでは読み込めない形式です</translation>
     </message>
     <message>
         <source>Identical samples in two classes: %1. One of the labels must be wrong</source>
@@ -5401,10 +5401,6 @@
         <translation>共同学習は単独学習より優れています（共同%2、単独%1）。</translation>
     </message>
     <message>
-        <source>There are too few samples to tell whether training together helps: %2 against %1 alone.</source>
-        <translation>データが少なく、共同学習の効果はまだ判断できません（共同%2、単独%1）。</translation>
-    </message>
-    <message>
         <source>Each of the %1 samples was tested once, in five folds, by models that were not trained on its part. Nothing was tuned.</source>
         <translation>5分割交差検証により、%1件のサンプルを、その部品を学習していないモデルで1回ずつテストしました。設定の調整は行っていません。</translation>
     </message>
@@ -5415,10 +5411,6 @@
     <message>
         <source>The exported model is trained again on all samples.</source>
         <translation>出力するモデルは、全サンプルで学習し直したものです。</translation>
-    </message>
-    <message>
-        <source>A gain counts if its interval lies above 0, and its upper end reaches 5 points.</source>
-        <translation>信頼区間が0を上回り、上限が5ポイント以上のときに効果ありと判定します。</translation>
     </message>
     <message>
         <source>All training ran on one PC, with a simulated network.</source>
@@ -5443,10 +5435,6 @@
     <message>
         <source>The model</source>
         <translation>このモデル</translation>
-    </message>
-    <message>
-        <source>%1 misses %2 of the defects and rejects %3 of the good parts.</source>
-        <translation>%1は不良の%2を見逃し、良品の%3を過検出します。</translation>
     </message>
     <message>
         <source>%1 has a balanced accuracy of %2.</source>
@@ -6349,24 +6337,8 @@
         <translation>自拠点の部品では、単独に対する共同の効果は%1ポイント（%2～%3）です。</translation>
     </message>
     <message>
-        <source>On kinds of which a site has fewer than five parts, it gains %1 points (%2 to %3). These are tested on the other sites’ parts, which cannot tell a new kind from another product.</source>
-        <translation>自拠点に5個未満しかない種類での効果は%1ポイント（%2～%3）です。これは他拠点の部品でテストしているため、未経験の種類の影響と製品の違いの影響は区別できません。</translation>
-    </message>
-    <message>
-        <source>The traffic includes a sum over each site’s good images, from which the shared model learns what is usual.</source>
-        <translation>通信量には、各拠点の良品画像の集計値も含まれます。共同モデルは、そこから正常な状態を学習します。</translation>
-    </message>
-    <message>
         <source>%1 has no defects, so its misses are unknown.</source>
         <translation>%1には不良品がないため、その見逃しは不明です。</translation>
-    </message>
-    <message>
-        <source>%1 rejects %2 of the good parts. Its misses are unknown.</source>
-        <translation>%1の過検出は%2です。見逃しは不明です。</translation>
-    </message>
-    <message>
-        <source>%1 missed %3 of %4 defects and rejects %2 of the good parts.</source>
-        <translation>%1の見逃しは不良品%4件中%3件、過検出は%2です。</translation>
     </message>
     <message>
         <source>No defect was tested, so this is a first model, which rejects what looks unusual.</source>
@@ -7501,10 +7473,6 @@
         <translation>ほかの拠点が残らなかったため、ゴシップ方式の効果は判定していません。</translation>
     </message>
     <message>
-        <source>One training of the shared model sends %1.</source>
-        <translation>共同モデルの学習1回あたりの通信量は%1です。</translation>
-    </message>
-    <message>
         <source>The study went on without %1. The result and the models are those of the other sites.</source>
         <translation>%1を除いて導入評価を続行しました。結果とモデルは、残りの拠点によるものです。</translation>
     </message>
@@ -8363,10 +8331,6 @@
         <translation>「%1」の「%2」は通常の値から大きく外れています</translation>
     </message>
     <message>
-        <source>This replays fold %1 of the study with these settings. Only that fold’s parts are tested and set the thresholds, so quote the study’s page, and export the study’s model for the line.</source>
-        <translation>導入評価の%1番目の分割を、現在の設定で再生しています。テストもしきい値の設定も、この分割の部品だけで行います。報告には導入評価のページを、ラインには導入評価のモデルをお使いください。</translation>
-    </message>
-    <message>
         <source>In this test, site %1 gained most: of %4 defects, it missed %2 alone and %3 together.</source>
         <translation>今回のテストで最も効果が大きかったのは拠点%1で、不良%4件のうち見逃しは単独で%2件、共同で%3件でした。</translation>
     </message>
@@ -8389,10 +8353,6 @@
     <message>
         <source>Each site sets the model’s scores and threshold by its own good parts.</source>
         <translation>スコアとしきい値は、各拠点の良品に合わせて設定します。</translation>
-    </message>
-    <message>
-        <source>This type of model is weak at absent or misplaced components of an assembly.</source>
-        <translation>この種のモデルは、組立品の部品の欠落や位置ずれが苦手です。</translation>
     </message>
     <message>
         <source>%1 holds a comparison of version %2; choose another folder</source>
@@ -8521,10 +8481,6 @@
     <message>
         <source>The folders %1 show the same parts, so they do not count as sites.</source>
         <translation>フォルダー%1には同じ製品が写っているため、拠点として扱いません。</translation>
-    </message>
-    <message>
-        <source>No part is named, so each image counts as a part of its own.</source>
-        <translation>製品の指定がないため、画像1枚を1つの製品として扱います。</translation>
     </message>
     <message>
         <source>%2 of %3 runs at %1</source>
@@ -9145,6 +9101,134 @@
     <message>
         <source>Gossip needs no server, but loses %1.</source>
         <translation>ゴシップはサーバー不要ですが、%1は劣ります。</translation>
+    </message>
+    <message>
+        <source>Are these folders kinds of defect?</source>
+        <translation>これらのフォルダーは不良の種類ですか？</translation>
+    </message>
+    <message>
+        <source>The folders are %1. The result counts the missed defects of each kind.</source>
+        <translation>フォルダーは%1です。結果には、不良の種類ごとの見逃し数を表示します。</translation>
+    </message>
+    <message>
+        <source>The folders %1 count as kinds of defect.</source>
+        <translation>フォルダー%1は不良の種類として扱います。</translation>
+    </message>
+    <message>
+        <source>They are kinds of defect</source>
+        <translation>不良の種類です</translation>
+    </message>
+    <message>
+        <source>Crop the images to the part?</source>
+        <translation>画像を製品の範囲で切り抜きますか？</translation>
+    </message>
+    <message>
+        <source>It lies within %1 % of the image. The model would see it in more detail, and nothing around it.</source>
+        <translation>製品は画像の%1%の範囲に収まっています。切り抜くと、モデルは製品をより細かく見ますが、その周囲は見ません。</translation>
+    </message>
+    <message>
+        <source>Whole images</source>
+        <translation>画像全体を使う</translation>
+    </message>
+    <message>
+        <source>Crop to the part</source>
+        <translation>製品の範囲で切り抜く</translation>
+    </message>
+    <message>
+        <source>The images are not cropped, although much of them is background.</source>
+        <translation>画像の多くは背景ですが、切り抜いていません。</translation>
+    </message>
+    <message>
+        <source>The corners of the images alone tell good from defective: %1 % balanced accuracy, where guessing gives %2 %. If they show only background, the model may learn that instead of the defect. Capture all parts under the same conditions, or crop the images</source>
+        <translation>画像の四隅だけで良品と不良品を見分けられます（クラス平均正解率%1%、当て推量では%2%）。四隅が背景だけなら、モデルが不良ではなく背景を学習するおそれがあります。すべての製品を同じ条件で撮影するか、画像を切り抜いてください</translation>
+    </message>
+    <message>
+        <source>This model knows only the good parts of %1. Export it for the other site instead.</source>
+        <translation>このモデルは%1の良品だけを基準にしています。ほかの拠点で使うには、その拠点用にエクスポートしてください。</translation>
+    </message>
+    <message>
+        <source>model.backbone_blocks: it must be 9 or 12</source>
+        <translation>model.backbone_blocks: 9または12を指定してください</translation>
+    </message>
+    <message>
+        <source>Improve the model first. %1 Then try it beside today’s inspection for a month.</source>
+        <translation>まずモデルを改善してください。%1その後、現在の検査と並行して1か月試してください。</translation>
+    </message>
+    <message>
+        <source>It applies only to a pretrained backbone.</source>
+        <translation>事前学習済みバックボーンを使う場合にだけ有効です。</translation>
+    </message>
+    <message>
+        <source>Backbone blocks</source>
+        <translation>バックボーンのブロック数</translation>
+    </message>
+    <message>
+        <source>Backbone precision</source>
+        <translation>バックボーンの数値形式</translation>
+    </message>
+    <message>
+        <source>8-bit integers</source>
+        <translation>8ビット整数</translation>
+    </message>
+    <message>
+        <source>32-bit floats</source>
+        <translation>32ビット浮動小数点数</translation>
+    </message>
+    <message>
+        <source>Add good parts, since so few force a high rate of false alarms.</source>
+        <translation>良品が少ないために過検出率が高くなっています。良品を追加してください。</translation>
+    </message>
+    <message>
+        <source>The model holds averages of small areas of its own site’s good images. Gossip Lab never sends them to another site.</source>
+        <translation>モデルには、自拠点の良品画像の小さな領域を平均した値が含まれます。Gossip Labがこの平均値をほかの拠点へ送ることはありません。</translation>
+    </message>
+    <message>
+        <source>There are too few samples to tell whether training together helps: %2 against %1 alone, on a site’s own parts.</source>
+        <translation>データが少なく、共同学習の効果はまだ判断できません（自拠点の製品で共同%2、単独%1）。</translation>
+    </message>
+    <message>
+        <source>On kinds of which a site has fewer than five parts, it gains %1 points (%2 to %3). These are tested on the other sites’ parts, so some of this gain may come from differences between the sites’ products.</source>
+        <translation>自拠点に5個未満しかない種類での効果は%1ポイント（%2～%3）です。これは他拠点の部品でテストしているため、拠点間の製品の違いによる分も含まれることがあります。</translation>
+    </message>
+    <message>
+        <source>This type of model is weak at absent or misplaced things, such as a print or a component.</source>
+        <translation>この種のモデルは、印字や部品の欠落や位置ずれが苦手です。</translation>
+    </message>
+    <message>
+        <source>%1 is set to reject %2 of the good parts. Its misses are unknown.</source>
+        <translation>%1は良品の%2を過検出する設定です。見逃しは不明です。</translation>
+    </message>
+    <message>
+        <source>%1 missed %3 of %4 defects and is set to reject %2 of the good parts.</source>
+        <translation>%1の見逃しは不良品%4件中%3件、過検出の設定は%2です。</translation>
+    </message>
+    <message>
+        <source>%1 misses %2 of the defects and is set to reject %3 of the good parts.</source>
+        <translation>%1は、良品の%3を過検出する設定で、不良の%2を見逃します。</translation>
+    </message>
+    <message>
+        <source>This replays fold %1 of the study with these settings. It tests so few parts that a small lead may be chance. Quote the study’s page, and export the study’s model for the line.</source>
+        <translation>導入評価の%1番目の分割を、現在の設定で再生しています。テストする部品が少ないため、小さな差は偶然のこともあります。報告には導入評価のページを、ラインには導入評価のモデルをお使いください。</translation>
+    </message>
+    <message>
+        <source>All its misses are “%1”, so keep a separate check for that.</source>
+        <translation>見逃しはすべて「%1」なので、この種類は別の方法でも検査を続けてください。</translation>
+    </message>
+    <message>
+        <source>One training of the shared model sends %1. The total counts every training of the study.</source>
+        <translation>共同モデルの学習1回あたりの通信量は%1です。総通信量は、導入評価のすべての学習の合計です。</translation>
+    </message>
+    <message>
+        <source>No part is named, so images that look different count as different parts.</source>
+        <translation>製品の指定がないため、見た目が異なる画像は別々の製品として扱います。</translation>
+    </message>
+    <message>
+        <source>A gain counts only if its whole range lies above 0, and the range ends at 5 points or more.</source>
+        <translation>信頼区間が0を上回り、上限が5ポイント以上のときに効果ありと判定します。</translation>
+    </message>
+    <message>
+        <source>The traffic includes a sum from each site that tells how much its good images vary. Their averages stay at the site.</source>
+        <translation>通信量には、各拠点の良品画像のばらつきを表す集計値も含まれます。画像の平均値は拠点の外に出ません。</translation>
     </message>
 </context>
 <context>
@@ -10562,6 +10646,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>no meaning</source>
         <translation>区別しない</translation>
+    </message>
+    <message>
+        <source>kinds of defect</source>
+        <translation>不良の種類</translation>
     </message>
 </context>
 <context>
@@ -12579,8 +12667,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>拠点の記載がない行は、どの拠点のものですか。</translation>
     </message>
     <message>
-        <source>%L1 of %L2 are NG</source>
-        <translation>%L2件中%L1件がNG</translation>
+        <source>The model rejects %L1 of %L2</source>
+        <translation>モデルのNG判定は%L2件中%L1件</translation>
     </message>
 </context>
 <context>
@@ -13497,8 +13585,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>良品の%1を過検出（スコア%2以上）</translation>
     </message>
     <message>
-        <source>%L1 of %L2 (%3)</source>
-        <translation>%L2件中%L1件（%3）</translation>
+        <source>Not tested</source>
+        <translation>未テスト</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 (expect %3 to %4)</source>
+        <translation>%L2件中%L1件（見込み%3～%4）</translation>
     </message>
 </context>
 <context>

@@ -118,7 +118,8 @@ void TestCompareJourneys::checkReplayMatchesStudy()
         const std::string& name = m_rig.lab().shownDataset()->test.origins[part.sample].name;
         QVERIFY(std::abs(part.score - expected[QString::fromStdString(name)]) < 1e-4);
     }
-    QVERIFY(shows("the model misses 0 of 36 defects"));
+    QVERIFY(shows("of the defects, while Local only finds"));
+    QCOMPARE(user::visibleText(window()).count("This replays fold"), 1);
 }
 
 /// The study's network reaches the Lab, and the Lab's own survives another click on Watch it train.

@@ -78,9 +78,11 @@ QStringList raceBarNotes(const LabRun& first, const LabRun& second)
     QStringList notes;
     for (const LabRun* run : {&first, &second}) {
         for (const QString& note : RunTexts::notes(*run)) {
-            notes << RunBar::tr("%1: %2").arg(RunTexts::shortName(*run), note);
+            const bool holdsForBoth = RunTexts::notes(run == &first ? second : first).contains(note);
+            notes << (holdsForBoth ? note : RunBar::tr("%1: %2").arg(RunTexts::shortName(*run), note));
         }
     }
+    notes.removeDuplicates();
     if (takesTurns(first.scenario)) {
         if (second.summary && !metSameFaults(first, second)) {
             notes << RunBar::tr("The two runs met different faults.");

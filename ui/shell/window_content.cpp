@@ -81,6 +81,9 @@ void WindowContent::makePages()
     connect(m_dataPage, &DataPage::failed, m_messageBar, &MessageBar::showError);
     connect(m_dataPage, &DataPage::trainingRequested, this, [this](const Scenario& scenario) {
         showInLab(m_sessions.lab.settings().withUsersNetwork(scenario));
+        if (scenario.workers.count > 1) {
+            m_sessions.lab.settings().setRivalProtocol("isolated");  // The race shows what gossip gains.
+        }
         m_sessions.lab.start();
     });
     connect(&m_sessions.yourData.study(), &StudySession::replaced, this, [this] { m_topRow->setNotice({}); });

@@ -166,6 +166,9 @@ Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments
     GOSSIP_TRY_ASSIGN(const StudyModel chosen, chooseStudyModel(study, arguments));
     GOSSIP_TRY_ASSIGN(const TrainedModel model, loadStudyModel(study, arguments.folder, chosen));
     GOSSIP_TRY(writeModel(model, arguments.file, arguments.onnx));
+    if (model.gaussian() != nullptr) {
+        printDiagnostic(std::string("Note: ") + kHoldsAveragesNote, kExitDone);
+    }
     const bool wantsAnySize = lowercaseExtension(arguments.file) == "onnx" && !arguments.onnx.hasFixedSize;
     if (wantsAnySize && !study.data.isTable && !takesAnySize(model, arguments.onnx)) {
         printDiagnostic("Note: the model has a fixed input size, because it was trained on images of more than 8 bits.",

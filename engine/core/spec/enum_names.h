@@ -103,6 +103,12 @@ struct EnumNames<Sampling> {
 };
 
 template <>
+struct EnumNames<Precision> {
+    static constexpr std::array<std::pair<Precision, const char*>, 2> kAll{
+        {{Precision::int8, "int8"}, {Precision::float32, "float32"}}};
+};
+
+template <>
 struct EnumNames<CorruptMode> {
     static constexpr std::array<std::pair<CorruptMode, const char*>, 5> kAll{{{CorruptMode::nan, "nan"},
                                                                               {CorruptMode::noise, "noise"},

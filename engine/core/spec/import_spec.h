@@ -22,7 +22,8 @@ enum class ImportColor { automatic, gray, rgb };
 enum class ImportRange { automatic, full };
 enum class MissingValues { fill, drop };
 /// What the folders at one depth stand for. `label` is the class; the images of a `part` stay in one split.
-enum class FolderRole { site, split, label, part, ignore };
+/// A `kind` of defect replaces the class of the images that have such a folder and are not good.
+enum class FolderRole { site, split, label, part, ignore, kind };
 
 /// Class names, each with the names of the source classes that are merged into it.
 using MergedClasses = std::vector<std::pair<std::string, std::vector<std::string>>>;
@@ -132,9 +133,10 @@ struct EnumNames<MissingValues> {
 
 template <>
 struct EnumNames<FolderRole> {
-    static constexpr std::array<std::pair<FolderRole, const char*>, 5> kAll{{{FolderRole::site, "site"},
+    static constexpr std::array<std::pair<FolderRole, const char*>, 6> kAll{{{FolderRole::site, "site"},
                                                                              {FolderRole::split, "split"},
                                                                              {FolderRole::label, "class"},
+                                                                             {FolderRole::kind, "kind"},
                                                                              {FolderRole::part, "part"},
                                                                              {FolderRole::ignore, "ignore"}}};
 };

@@ -37,6 +37,17 @@ enum class ClassWeights { none, balanced, byName };
 enum class Schedule { constant, step, cosine, linear, wsd };
 enum class Optimizer { sgd, adamw };
 enum class Sampling { shuffle, balanced };
+enum class Precision { int8, float32 };
+
+/// How a backbone is run.
+struct BackboneSpec {
+    int blocks = 12;                        ///< It stops after this many, which is 9 or 12.
+    Precision precision = Precision::int8;  ///< Of the products in its linear layers.
+
+    [[nodiscard]] bool isValid() const { return blocks == 9 || blocks == 12; }
+
+    bool operator==(const BackboneSpec&) const = default;
+};
 
 /// Describes one layer of a neural network. Which fields apply depends on `kind`.
 struct LayerSpec {
@@ -65,6 +76,7 @@ struct ModelSpec {
     /// The path of the initial weights: a safetensors file, an exported model or a run folder. If empty, they are
     /// random.
     std::string init = {};
+    BackboneSpec backboneSpec = {};
 };
 
 /// The learning rate schedule (`training.schedule`).

@@ -19,10 +19,10 @@ namespace {
 constexpr std::size_t kMaxWeightsBytes = std::size_t{256} << 20U;
 
 /// Returns the sizes of Backbone::layers() for tokens of this width, without their weights.
-std::vector<Backbone::Dense> denseShapes(int width)
+std::vector<Backbone::Dense> denseShapes(int width, int blocks)
 {
     std::vector<Backbone::Dense> layers{{3 * Backbone::kPatchSide * Backbone::kPatchSide, width}};
-    for (int block = 0; block < Backbone::kTaps.back(); ++block) {
+    for (int block = 0; block < blocks; ++block) {
         layers.push_back({width, width});      // Query.
         layers.push_back({width, width});      // Key.
         layers.push_back({width, width});      // Value.
@@ -43,7 +43,10 @@ bool isSupportedWidth(int width)
 /// Builds a Backbone from tensors that have the names and the layout of the transformers library.
 class BackboneBuilder {
 public:
-    explicit BackboneBuilder(nn::StoredWeights stored) : m_stored(std::move(stored)) {}
+    BackboneBuilder(nn::StoredWeights stored, const BackboneSpec& spec) : m_stored(std::move(stored))
+    {
+        m_backbone.spec = spec;
+    }
 
     /// Returns nullopt if a tensor is missing, has the wrong size or is not finite.
     std::optional<Backbone> build()
@@ -54,10 +57,10 @@ public:
             return std::nullopt;
         }
         m_backbone.grid = {width, Backbone::kMaxGridSide, Backbone::kMaxGridSide};
-        const std::vector<Backbone::Dense> shapes = denseShapes(width);
+        const std::vector<Backbone::Dense> shapes = denseShapes(width, m_backbone.spec.blocks);
         auto shape = shapes.begin();
         add(*shape++, "embeddings.patch_embeddings.projection", "", "");
-        for (int index = 0; index < Backbone::kTaps.back(); ++index) {
+        for (int index = 0; index < m_backbone.spec.blocks; ++index) {
             const std::string block = "encoder.layer." + std::to_string(index) + ".";
             // The query layer absorbs the factor 1/√(head width) of the attention scores.
             add(*shape++, block + "attention.attention.query", block + "norm1", "",
@@ -166,15 +169,21 @@ Result<std::string> readWeightsFile(const std::string& path)
 
 }  // namespace
 
+std::span<const int> Backbone::taps() const
+{
+    static constexpr std::array kTaps{6, 9, 12};
+    return {kTaps.begin(), std::ranges::upper_bound(kTaps, spec.blocks)};
+}
+
 bool Backbone::isConsistent() const
 {
     // A backbone from a model file has the grid of that model's images, which may be as narrow as a single row.
-    if (!isSupportedWidth(grid.channels) || std::min(grid.height, grid.width) < 1 ||
+    if (!spec.isValid() || !isSupportedWidth(grid.channels) || std::min(grid.height, grid.width) < 1 ||
         std::max(grid.height, grid.width) > kMaxGridSide * kMaxGridSide) {
         return false;
     }
     std::size_t count = grid.size() + std::size_t(grid.channels);
-    for (const Dense& layer : denseShapes(grid.channels)) {
+    for (const Dense& layer : denseShapes(grid.channels, spec.blocks)) {
         count += std::size_t((layer.inputs + 1) * layer.outputs);
     }
     return parameters.size() == count;
@@ -182,7 +191,7 @@ bool Backbone::isConsistent() const
 
 std::vector<Backbone::Dense> Backbone::layers() const
 {
-    std::vector<Dense> all = denseShapes(grid.channels);
+    std::vector<Dense> all = denseShapes(grid.channels, spec.blocks);
     std::span<const float> remaining = parameters;
     for (Dense& layer : all) {
         layer.weights = remaining.first(std::size_t(layer.inputs * layer.outputs));
@@ -215,15 +224,32 @@ std::vector<float> Backbone::positions(const ImageShape& images) const
 ImageShape Backbone::featureShape(const ImageShape& images) const
 {
     const auto [rows, columns] = patchGrid(images.height, images.width);
-    return {int(kTaps.size()) * grid.channels, rows, columns};
+    return {int(taps().size()) * grid.channels, rows, columns};
 }
 
-std::array<int, 2> patchGrid(int height, int width, double maxSide)
+BackbonePtr withFloats(Backbone backbone)
+{
+    backbone.spec.precision = Precision::float32;
+    return std::make_shared<const Backbone>(std::move(backbone));
+}
+
+std::array<int, 2> patchGrid(int height, int width)
 {
     constexpr double kTargetPatches = 256.0;
     constexpr double kMinSide = 4.0;
-    const double side = std::clamp(std::sqrt(double(height) * width / kTargetPatches), kMinSide, maxSide);
+    const double side =
+        std::clamp(std::sqrt(double(height) * width / kTargetPatches), kMinSide, double(Backbone::kPatchSide));
     return {std::max(1, int(std::lrint(height / side))), std::max(1, int(std::lrint(width / side)))};
+}
+
+std::array<int, 2> sizeForPatches(int height, int width, int patches)
+{
+    const double side = std::sqrt(double(height) * width / patches);
+    const auto wholePatches = [side](int pixels) {
+        return std::clamp(int(std::lrint(pixels / side)) * Backbone::kPatchSide, Backbone::kPatchSide,
+                          Backbone::kMaxImportSide);
+    };
+    return {wholePatches(height), wholePatches(width)};
 }
 
 Result<void> checkBackboneImages(const ImageShape& images)
@@ -240,7 +266,7 @@ Result<void> checkBackboneImages(const ImageShape& images)
     return {};
 }
 
-Result<BackbonePtr> loadBackbone(const std::string& idOrPath)
+Result<BackbonePtr> loadBackbone(const std::string& idOrPath, const BackboneSpec& spec)
 {
     const PretrainedBackbone* pretrained = findPretrainedBackbone(idOrPath);
     const std::string path = pretrained != nullptr ? installedPath(*pretrained) : idOrPath;
@@ -255,7 +281,7 @@ Result<BackbonePtr> loadBackbone(const std::string& idOrPath)
                      {path, downloadCommand(pretrained->id)});
     }
     GOSSIP_TRY_ASSIGN(nn::StoredWeights stored, nn::parseSafetensors(bytes, path));
-    std::optional<Backbone> backbone = BackboneBuilder(std::move(stored)).build();
+    std::optional<Backbone> backbone = BackboneBuilder(std::move(stored), spec).build();
     if (!backbone) {
         return error(GOSSIP_TEXT("model.backbone: %1 does not hold DINOv2-small with finite weights and the tensor "
                                  "names of the transformers library."),

@@ -6,6 +6,7 @@
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/files.h"
 #include "engine/core/platform/standard_folders.h"
+#include "engine/core/spec/enum_names.h"
 #include "engine/learning/backbone/pretrained.h"
 
 #include <algorithm>
@@ -22,7 +23,8 @@ constexpr const char* kFeatureFormat = "features-1";
 FeatureCache::FeatureCache(const BackbonePtr& backbone, const ImageShape& images)
     : m_extractor(backbone, images),
       m_settings(std::string(kFeatureFormat) + " " + backbone->checksum + " " + std::to_string(images.height) + " " +
-                 std::to_string(images.width) + "\n")
+                 std::to_string(images.width) + " " + std::to_string(backbone->spec.blocks) + " " +
+                 nameOf(backbone->spec.precision) + "\n")
 {
     if (const Result<fs::path> caches = cacheFolder()) {
         m_folder = *caches / "features";

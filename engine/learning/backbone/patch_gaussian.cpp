@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/backbone/patch_gaussian.h"
 
-#include "engine/learning/backbone/backbone.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/nn/net.h"
 #include "engine/learning/nn/onednn.h"
@@ -17,7 +16,6 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kTappedBlocks = Backbone::kTaps.size();
 /// Products with triangular matrices are computed in bands of this many rows, which skips a third of the work.
 constexpr std::size_t kTriangleBand = 128;
 
@@ -36,11 +34,10 @@ std::vector<float> standardizedPatches(const PatchFeatures& image, const data::S
 }
 
 /// Calls \p visit for each band with the first feature of its block, its first row within the block, and the end of its
-/// rows, which is also the end of its columns. A block is the third of the features that one of Backbone::kTaps gives.
-void forEachBand(std::size_t features, const auto& visit)
+/// rows, which is also the end of its columns.
+void forEachBand(std::size_t features, std::size_t width, const auto& visit)
 {
     nn::useOneThread();
-    const std::size_t width = features / kTappedBlocks;
     for (std::size_t block = 0; block < features; block += width) {
         for (std::size_t row = 0; row < width; row += kTriangleBand) {
             visit(std::int64_t(block), std::int64_t(row), std::int64_t(std::min(row + kTriangleBand, width)));
@@ -48,38 +45,154 @@ void forEachBand(std::size_t features, const auto& visit)
     }
 }
 
+using BlockMatrix = Eigen::Matrix<float, Eigen::Dynamic, Eigen::Dynamic, Eigen::RowMajor>;
+
+bool haveSameSize(const CovarianceSum& first, const CovarianceSum& second)
+{
+    return first.triangles.size() == second.triangles.size() && first.variances.size() == second.variances.size();
+}
+
+/// Returns \p means, of which each is as long as the \p mean of all patches, as rows from which that is subtracted.
+BlockMatrix centeredMeans(std::span<const float> means, std::span<const float> mean)
+{
+    const Eigen::Map<const BlockMatrix> rows(means.data(), std::ssize(means) / std::ssize(mean), std::ssize(mean));
+    return rows.rowwise() - Eigen::Map<const Eigen::RowVectorXf>(mean.data(), std::ssize(mean));
+}
+
+/// Returns Σ (m − mean) (m − mean)ᵀ over all patches, where m is the mean of a patch's cluster.
+BlockMatrix scatterBetween(const Clusters& clusters, std::span<const float> mean)
+{
+    const std::int64_t width = std::ssize(mean);
+    BlockMatrix scatter = BlockMatrix::Zero(width, width);
+    if (!clusters.sizes.empty()) {
+        const Eigen::Map<const Eigen::VectorXf> sizes(clusters.sizes.data(), std::ssize(clusters.sizes));
+        const BlockMatrix weighted = sizes.cwiseSqrt().asDiagonal() * centeredMeans(clusters.means, mean);
+        dnnl::sgemm('T', 'N', width, width, weighted.rows(), 1.0F, weighted.data(), width, weighted.data(), width, 0.0F,
+                    scatter.data(), width);
+    }
+    return scatter;
+}
+
+/// Inverts the lower triangular matrix in \p lower by halves, which takes a third of the work of solving for all of
+/// the identity matrix.
+void invertTriangle(Eigen::Ref<BlockMatrix> lower)  // NOLINT(misc-no-recursion)
+{
+    const Eigen::Index half = lower.rows() / 2;
+    const Eigen::Index rest = lower.rows() - half;
+    if (half == 0) {
+        lower(0, 0) = 1.0F / lower(0, 0);
+        return;
+    }
+    invertTriangle(lower.topLeftCorner(half, half));
+    invertTriangle(lower.bottomRightCorner(rest, rest));
+    const BlockMatrix mixed =
+        lower.bottomLeftCorner(rest, half) * lower.topLeftCorner(half, half).triangularView<Eigen::Lower>();
+    lower.bottomLeftCorner(rest, half) = lower.bottomRightCorner(rest, rest).triangularView<Eigen::Lower>() * -mixed;
+}
+
+/// Returns the lower triangular matrix that whitens one block, or nullopt if \p triangle is no covariance.
+/// \param variances  Those of the block, summed over the same \p images as the triangle.
+std::optional<BlockMatrix> whiteningOf(const float* triangle, std::span<const float> variances, float images)
+{
+    constexpr float kRidge = 0.3F;  // It is added to every variance, in units of their mean.
+    // If the patches hardly differ from their prototypes, their covariance is mostly rounding error.
+    constexpr float kLeastShareOfVariance = 1e-3F;
+    constexpr float kLeastVariance = 1e-8F;  // Identical images of one patch have none.
+    const Eigen::Index width = std::ssize(variances);
+    BlockMatrix covariance = BlockMatrix::Zero(width, width);
+    for (Eigen::Index row = 0; row < width; ++row) {
+        for (Eigen::Index column = 0; column <= row; ++column) {
+            covariance(row, column) = *triangle++ / images;
+        }
+    }
+    // The ridge keeps the matrix invertible, and keeps directions in which the good patches hardly vary from
+    // dominating the distance. A larger one makes the distance more like the Euclidean one.
+    const float meanVariance = std::reduce(variances.begin(), variances.end()) / images / float(width);
+    covariance.diagonal().array() +=
+        std::max({kRidge * covariance.diagonal().mean(), kLeastShareOfVariance * meanVariance, kLeastVariance});
+
+    // With covariance = L Lᵀ, the squared Mahalanobis distance is ‖L⁻¹ (x − prototype)‖², so L⁻¹ whitens the features.
+    const Eigen::LLT<BlockMatrix> cholesky(covariance);
+    BlockMatrix inverse = cholesky.matrixL();
+    invertTriangle(inverse);
+    if (cholesky.info() != Eigen::Success || !inverse.allFinite()) {
+        return std::nullopt;
+    }
+    return inverse;
+}
+
+/// Adds to each of \p distances the least squared distance of that column of \p whitened from one of \p prototypes.
+void addLeastDistances(const Eigen::Ref<const BlockMatrix>& whitened, std::span<const float> prototypes,
+                       Eigen::RowVectorXf& distances)
+{
+    const Eigen::Index width = whitened.rows();
+    const Eigen::Index patches = whitened.cols();
+    // The squared distance is ‖x‖² + ‖p‖² − 2 p · x.
+    Eigen::RowVectorXf least = Eigen::RowVectorXf::Zero(patches);
+    if (!prototypes.empty()) {
+        const Eigen::Map<const BlockMatrix> rows(prototypes.data(), std::ssize(prototypes) / width, width);
+        BlockMatrix products(rows.rows(), patches);
+        dnnl::sgemm('N', 'N', rows.rows(), patches, width, -2.0F, rows.data(), width, whitened.data(), patches, 0.0F,
+                    products.data(), patches);
+        least.fill(HUGE_VALF);
+        for (Eigen::Index row = 0; row < rows.rows(); ++row) {
+            least = least.array().min(products.row(row).array() + rows.row(row).squaredNorm());
+        }
+    }
+    for (const auto& feature : whitened.rowwise()) {
+        least += feature.cwiseAbs2();
+    }
+    distances += least;
+}
+
 }  // namespace
 
 bool CovarianceSum::add(const CovarianceSum& other)
 {
-    if (!triangles.empty() && !other.triangles.empty() && triangles.size() != other.triangles.size()) {
-        return false;
+    if (images == 0) {
+        *this = other;
+    } else if (other.images > 0) {
+        if (!haveSameSize(*this, other)) {
+            return false;
+        }
+        std::ranges::transform(triangles, other.triangles, triangles.begin(), std::plus());
+        std::ranges::transform(variances, other.variances, variances.begin(), std::plus());
+        images += other.images;
     }
-    triangles.resize(std::max(triangles.size(), other.triangles.size()));
-    std::ranges::transform(other.triangles, triangles, triangles.begin(), std::plus());
-    images += other.images;
     return true;
 }
 
-std::size_t CovarianceSum::bytes(int features)
+bool CovarianceSum::subtract(const CovarianceSum& other)
 {
-    // Each block of w = features/kTappedBlocks features has a triangle of w (w + 1)/2 values.
-    return sizeof(float) * std::size_t(features) * (std::size_t(features) / kTappedBlocks + 1) / 2;
+    if (!haveSameSize(*this, other) || other.images > images) {
+        return false;
+    }
+    std::ranges::transform(triangles, other.triangles, triangles.begin(), std::minus());
+    std::ranges::transform(variances, other.variances, variances.begin(), std::minus());
+    images -= other.images;
+    return true;
 }
 
-PatchMoments::PatchMoments(std::span<const float> nearMean)
+std::size_t CovarianceSum::bytes(const data::PatchGaussian& gaussian)
+{
+    // Each block of w features has a triangle of w (w + 1)/2 values, and w variances.
+    return sizeof(float) * gaussian.scaling.mean.size() * (gaussian.width() + 3) / 2;
+}
+
+PatchMoments::PatchMoments(std::span<const float> nearMean, std::size_t blocks)
     : m_shift{{nearMean.begin(), nearMean.end()}, std::vector(nearMean.size(), 1.0F)},
+      m_width(nearMean.size() / blocks),
       m_sums(nearMean.size()),
-      m_products(nearMean.size() * nearMean.size() / kTappedBlocks)
+      m_products(nearMean.size() * m_width)
 {}
 
 void PatchMoments::add(const PatchFeatures& image)
 {
     const std::vector<float> values = standardizedPatches(image, m_shift);
     const std::int64_t features = std::ssize(m_sums);
-    const std::int64_t width = features / std::int64_t(kTappedBlocks);
+    const auto width = std::int64_t(m_width);
     const std::int64_t patches = std::ssize(values) / features;
-    forEachBand(m_sums.size(), [&](std::int64_t block, std::int64_t row, std::int64_t end) {
+    forEachBand(m_sums.size(), m_width, [&](std::int64_t block, std::int64_t row, std::int64_t end) {
         dnnl::sgemm('T', 'N', end - row, end, patches, 1.0F / float(patches), values.data() + block + row, features,
                     values.data() + block, features, 1.0F, m_products.data() + (block + row) * width, width);
     });
@@ -97,70 +210,74 @@ void PatchMoments::add(const PatchMoments& other)
     std::ranges::transform(m_products, other.m_products, m_products.begin(), std::plus());
 }
 
-std::vector<float> PatchMoments::mean() const
+std::optional<UsualPatches> PatchMoments::describe(std::span<const GoodImage> images,
+                                                   const std::function<bool()>& shouldContinue) const
 {
-    assert(m_images > 0);
-    std::vector<float> means = m_shift.mean;
-    for (std::size_t i = 0; i < means.size(); ++i) {
-        means[i] += float(m_sums[i] / m_images);
-    }
-    return means;
-}
-
-CovarianceSum PatchMoments::covariance() const
-{
-    const std::size_t width = m_sums.size() / kTappedBlocks;
-    // For n images, n times the covariance is m_products − m_sums m_sumsᵀ / n.
-    CovarianceSum sum{m_images};
+    assert(m_images > 0 && images.size() == m_images);
+    const std::size_t patches = images.front().features->values.size() / m_sums.size();
+    UsualPatches usual{.mean = m_shift.mean, .blocks = {}, .covariance = {m_images}};
     for (std::size_t i = 0; i < m_sums.size(); ++i) {
-        const std::size_t blockStart = i - i % width;
-        for (std::size_t j = blockStart; j <= i; ++j) {
-            sum.triangles.push_back(m_products[i * width + j % width] - float(m_sums[i] * m_sums[j] / m_images));
-        }
+        usual.mean[i] += float(m_sums[i] / m_images);
     }
-    return sum;
-}
-
-std::optional<data::PatchGaussian> fitGaussian(std::vector<float> mean, const CovarianceSum& sum)
-{
-    constexpr double kRidge = 0.3;           // It is added to every variance, in units of the block's mean variance.
-    constexpr double kLeastVariance = 1e-8;  // Identical images of one patch have none.
-    if (sum.images == 0 || sum.triangles.size() * sizeof(float) != CovarianceSum::bytes(int(mean.size()))) {
-        return std::nullopt;
-    }
-    const auto width = Eigen::Index(mean.size() / kTappedBlocks);
-    data::PatchGaussian gaussian{{std::move(mean), {}}, {}};
-    auto next = sum.triangles.begin();
-    for (std::size_t block = 0; block < kTappedBlocks; ++block) {
-        Eigen::MatrixXd covariance = Eigen::MatrixXd::Zero(width, width);
-        for (Eigen::Index row = 0; row < width; ++row) {
-            for (Eigen::Index column = 0; column <= row; ++column) {
-                covariance(row, column) = double(*next++) / sum.images;
-            }
-            covariance(row, row) = std::max(covariance(row, row), kLeastVariance);
-            gaussian.scaling.deviation.push_back(float(std::sqrt(covariance(row, row))));
-        }
-        // The ridge keeps the matrix invertible, and keeps directions in which the good patches hardly vary from
-        // dominating the distance. A larger one makes the distance more like the Euclidean one.
-        covariance.diagonal().array() += kRidge * covariance.diagonal().mean();
-        // With covariance = L Lᵀ, the squared Mahalanobis distance is ‖L⁻¹ (x − mean)‖², so L⁻¹ whitens the features.
-        const Eigen::LLT<Eigen::MatrixXd> cholesky(covariance);
-        const Eigen::MatrixXd inverse = cholesky.matrixL().solve(Eigen::MatrixXd::Identity(width, width));
-        if (cholesky.info() != Eigen::Success || !inverse.allFinite()) {
+    // For n images, n times the covariance around the mean is m_products − m_sums m_sumsᵀ / n. Each prototype is the
+    // mean of its cluster, so that around the prototypes is less by the scatter between the clusters.
+    const auto aroundMean = [this](std::size_t i, std::size_t j) {
+        return m_products[i * m_width + j % m_width] - float(m_sums[i] * m_sums[j] / m_images);
+    };
+    for (std::size_t first = 0; first < m_sums.size(); first += m_width) {
+        std::optional<Clusters> clusters = clusterPatches(images, first, m_width, shouldContinue);
+        if (!clusters) {
             return std::nullopt;
         }
-        for (const double value : inverse.reshaped<Eigen::RowMajor>()) {
-            gaussian.whitening.push_back(float(value));
+        const BlockMatrix between = scatterBetween(*clusters, std::span(usual.mean).subspan(first, m_width)) / patches;
+        for (std::size_t row = 0; row < m_width; ++row) {
+            for (std::size_t column = 0; column <= row; ++column) {
+                usual.covariance.triangles.push_back(aroundMean(first + row, first + column) -
+                                                     between(Eigen::Index(row), Eigen::Index(column)));
+            }
+            usual.covariance.variances.push_back(std::max(aroundMean(first + row, first + row), 0.0F));
         }
+        usual.blocks.push_back(std::move(*clusters));
     }
-    // The head reads standardized features, because it missed more defects on some products with whitened ones. The
-    // distance starts from the same features, so the whitening matrix multiplies them by their deviations again.
+    return usual;
+}
+
+std::optional<data::PatchGaussian> fitGaussian(const UsualPatches& site, const CovarianceSum& sum)
+{
+    constexpr float kLeastDeviation = 1e-4F;
+    const auto isVariance = [](float value) { return std::isfinite(value) && value > -1.0F; };  // Apart from rounding.
+    if (sum.images == 0 || !haveSameSize(sum, site.covariance) || !std::ranges::all_of(sum.variances, isVariance)) {
+        return std::nullopt;
+    }
+    nn::useOneThread();
+    // The head reads standardized features, because it missed more defects on some products with whitened ones.
+    data::PatchGaussian gaussian{{site.mean, {}}, {}};
+    for (const float variance : sum.variances) {
+        gaussian.scaling.deviation.push_back(
+            std::max(std::sqrt(std::abs(variance) / float(sum.images)), kLeastDeviation));
+    }
     data::raiseSmallDeviations(gaussian.scaling.deviation);
-    const auto columns = std::size_t(width);
-    for (std::size_t i = 0; i < gaussian.whitening.size(); ++i) {
-        const std::size_t block = i / (columns * columns);
-        const std::size_t feature = block * columns + i % columns;
-        gaussian.whitening[i] *= gaussian.scaling.deviation[feature];
+
+    const std::size_t width = site.mean.size() / site.blocks.size();
+    const auto columns = Eigen::Index(width);
+    for (std::size_t block = 0; block < site.blocks.size(); ++block) {
+        const std::size_t first = block * width;
+        const std::optional<BlockMatrix> whitening = whiteningOf(
+            &sum.triangles[first * (width + 1) / 2], std::span(sum.variances).subspan(first, width), float(sum.images));
+        if (!whitening) {
+            return std::nullopt;
+        }
+        const BlockMatrix means =
+            centeredMeans(site.blocks[block].prototypes, std::span(site.mean).subspan(first, width));
+        std::vector<float>& prototypes = gaussian.prototypes.emplace_back(means.size());
+        if (!prototypes.empty()) {
+            dnnl::sgemm('N', 'T', means.rows(), columns, columns, 1.0F, means.data(), columns, whitening->data(),
+                        columns, 0.0F, prototypes.data(), columns);
+        }
+        // The distance starts from the standardized features too, so the matrix multiplies them by their deviations.
+        const BlockMatrix scaled =
+            *whitening * Eigen::Map<const Eigen::VectorXf>(&gaussian.scaling.deviation[first], columns).asDiagonal();
+        gaussian.whitening.insert(gaussian.whitening.end(), scaled.data(), scaled.data() + scaled.size());
     }
     return gaussian;
 }
@@ -169,24 +286,23 @@ std::vector<float> logDistances(const data::PatchGaussian& gaussian, const Patch
 {
     const std::vector<float> values = standardizedPatches(image, gaussian.scaling);
     const std::int64_t features = std::ssize(gaussian.scaling.mean);
-    const std::int64_t width = features / std::int64_t(kTappedBlocks);
+    const auto width = std::int64_t(gaussian.width());
     const std::int64_t patches = std::ssize(values) / features;
-    std::vector<float> distances(std::size_t(patches), data::PatchGaussian::kLeastDistance);
-    std::vector<float> whitened(kTriangleBand * distances.size());
-    forEachBand(std::size_t(features), [&](std::int64_t block, std::int64_t row, std::int64_t end) {
-        // whitened (band rows × patches) = this band of the whitening matrix × the block's standardized featuresᵀ.
+    BlockMatrix whitened(features, patches);
+    forEachBand(std::size_t(features), gaussian.width(), [&](std::int64_t block, std::int64_t row, std::int64_t end) {
         dnnl::sgemm('N', 'T', end - row, patches, end, 1.0F, gaussian.whitening.data() + (block + row) * width, width,
-                    values.data() + block, features, 0.0F, whitened.data(), patches);
-        const float* value = whitened.data();
-        for (std::int64_t bandRow = row; bandRow < end; ++bandRow) {
-            for (float& distance : distances) {
-                distance += *value * *value;
-                ++value;
-            }
-        }
+                    values.data() + block, features, 0.0F, &whitened(block + row, 0), patches);
     });
-    std::ranges::transform(distances, distances.begin(), [](float distance) { return std::log(distance); });
-    return distances;
+    Eigen::RowVectorXf distances = Eigen::RowVectorXf::Zero(patches);
+    for (std::int64_t block = 0; block < features / width; ++block) {
+        addLeastDistances(whitened.middleRows(block * width, width), gaussian.prototypesOf(std::size_t(block)),
+                          distances);
+    }
+    std::vector<float> logarithms;
+    for (const float distance : distances) {  // Rounding can make one negative.
+        logarithms.push_back(std::log(std::max(distance, 0.0F) + data::PatchGaussian::kLeastDistance));
+    }
+    return logarithms;
 }
 
 data::HeatScale fitHeatScale(const std::vector<std::vector<float>>& goodImages)
@@ -211,13 +327,13 @@ data::HeatScale fitHeatScale(const std::vector<std::vector<float>>& goodImages)
     return {float(gain), float(kGoodScore - meanScore)};
 }
 
-PatchFeatures withGaussian(PatchFeatures image, std::shared_ptr<const data::PatchGaussian> gaussian,
+PatchFeatures withGaussian(PatchFeatures image, const std::shared_ptr<const data::PatchGaussian>& gaussian,
                            std::vector<float> distances)
 {
     for (float& value : distances) {
         value = gaussian->heatScale.gain * value + gaussian->heatScale.offset;
     }
-    image.gaussian = std::move(gaussian);
+    image.siteScaling = {gaussian, &gaussian->scaling};
     image.heat = std::move(distances);
     return image;
 }

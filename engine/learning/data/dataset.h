@@ -27,9 +27,10 @@ struct PatchFeatures {
     std::shared_ptr<const char> storage;   ///< It owns the memory that `moments` and `values` refer to.
     std::span<const float> moments;        ///< Each feature's mean over the patches, and then each one's mean square.
     std::span<const std::int16_t> values;  ///< Patches × features, in multiples of kUnit.
-    /// If it is set, the patch head standardizes with it, and adds its own heat map to `heat`.
-    std::shared_ptr<const data::PatchGaussian> gaussian = {};
-    std::vector<float> heat = {};  ///< Each patch's log-odds of a defect according to `gaussian`.
+    /// That of the Gaussian of the image's site, if it has one. The patch head then standardizes with it, and adds its
+    /// own heat map to `heat`.
+    std::shared_ptr<const data::Standardization> siteScaling = {};
+    std::vector<float> heat = {};  ///< Each patch's log-odds of a defect according to that Gaussian.
 };
 
 /// Where a sample of a user's data came from.

@@ -28,6 +28,10 @@ struct DataWarnings {
     LocalizedText shrinking = {};                 ///< Says how much the images are shrunk, if small defects may vanish.
     bool isSynthetic = false;
     CorrectionCounts corrections = {};  ///< Correcting only a model's mistakes flatters it.
+    bool hasSpareDetail = false;        ///< True if the files have clearly more pixels than the samples.
+
+    /// Returns true if cropping the images, or a larger size, would show the model more.
+    [[nodiscard]] bool areImagesShrunk() const { return hasSpareDetail || !shrinking.text.empty(); }
 };
 
 /// How several images, such as those of three cameras, make up one part. The part has the score of its worst view.

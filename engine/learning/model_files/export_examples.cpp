@@ -191,7 +191,11 @@ Result<ExportExamples> exportExamples(const TrainedModel& model)
 {
     assert(imageFitOf(model).has_value());
     const TestImage image = testImageFor(*imageFitOf(model));
-    GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(model));
+    TrainedModel exact = model;
+    if (PatchInput* patches = exact.patches()) {  // The examples check a runtime, which computes with floats.
+        patches->backbone = withFloats(*patches->backbone);
+    }
+    GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(std::move(exact)));
     const ExampleOutputs outputs = exampleOutputsOf(model, compiled->predict(sampleOfTestImage(image), 0));
     return ExportExamples{.python = filledExample(kPythonExample, outputs),
                           .cpp = filledExample(kCppExample, outputs),

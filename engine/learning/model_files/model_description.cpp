@@ -294,12 +294,12 @@ std::string describeModel(const TrainedModel& model, const OnnxOptions& options,
     }
     description[kProvenanceName] = model.origin.provenance;
     for (const SiteCalibration& site : model.sites()) {
-        if (model.gaussian() != nullptr && site.name != model.calibration->site) {
-            continue;  // The graph has the good patches of one site, which the thresholds of the others do not fit.
-        }
         description["site"] = model.calibration->site;
         description["site_thresholds"][site.name] = probabilityOfScore(site.threshold);
         description["site_score_thresholds"][site.name] = site.threshold;
+    }
+    if (model.gaussian() != nullptr) {
+        description["privacy"] = kHoldsAveragesNote;
     }
     if (model.views.count > 1) {
         description["views"] = {{"pattern", model.views.pattern},

@@ -109,6 +109,13 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
 
 Result<void> writeModel(const TrainedModel& model, const std::string& path, const OnnxOptions& options)
 {
+    if (model.hasOtherSitesPatches()) {
+        TrainedModel own = model;
+        std::erase_if(own.calibration->sites,
+                      [&model](const SiteCalibration& site) { return site.name != model.calibration->site; });
+        own.calibration->sites.resize(std::min<std::size_t>(own.sites().size(), 1));  // A file may name a site twice.
+        return writeModel(own, path, options);
+    }
     if (lowercaseExtension(path) == "safetensors") {
         GOSSIP_TRY_ASSIGN(const std::string bytes, toSafetensors(model));
         return platform::writeFileAtomically(path, bytes);

@@ -25,7 +25,8 @@ struct ExportedFile {
 Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path,
                                             const OnnxOptions& options = kFixedSizeOptions);
 
-/// Writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as onnxFiles(). Each
+/// Writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as onnxFiles(). Of
+/// the Gaussians, it gets only that of its own site. Each
 /// file is written atomically, and those of an earlier export that no longer belong to the model are removed. Fails
 /// without writing anything if a file beside the model would replace one that no export wrote, or if the earlier
 /// export has a fixed size and this one has not, or the other way round.

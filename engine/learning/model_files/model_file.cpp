@@ -194,7 +194,7 @@ Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index, 
         }
         // Each site has its own Gaussian of good patches. When a study tests a model on another site's images, they
         // already carry the Gaussian of that site. Only an image without one gets that of the model's site.
-        if (m_impl->gaussian && !image.gaussian) {
+        if (m_impl->gaussian && !image.siteScaling) {
             image = withGaussian(image, m_impl->gaussian, logDistances(*m_impl->gaussian, image));
         }
         inputs.patches = {std::move(image)};

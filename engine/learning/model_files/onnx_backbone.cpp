@@ -4,6 +4,8 @@
 #include <array>
 #include <cmath>
 #include <numbers>
+#include <numeric>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -137,9 +139,9 @@ void GraphBuilder::addBackbone()
     addNode("Add", {positions});
 
     std::vector<std::string> taps;
-    for (std::size_t block = 0; taps.size() < Backbone::kTaps.size(); ++block) {
+    for (std::size_t block = 0; taps.size() < backbone.taps().size(); ++block) {
         addTransformerBlock(1 + block * Backbone::roleCount, tokens);
-        if (int(block) + 1 == Backbone::kTaps[taps.size()]) {
+        if (int(block) + 1 == backbone.taps()[taps.size()]) {
             // A side branch drops the class token and gives N × width × patches. The next block reads `output`.
             const std::string output = m_current;
             addSlice(1, tokens);
@@ -152,24 +154,66 @@ void GraphBuilder::addBackbone()
     addReshape({kKeepBatch, features, rows, columns});
 }
 
+/// Adds the \p prototypes of one block as the weights of a convolution, and returns their name.
+std::string GraphBuilder::addPrototypes(std::span<const float> prototypes)
+{
+    const auto width = std::int64_t(m_model.gaussian()->width());
+    std::string name = kPrototypesTensorPrefix + std::to_string(m_graph.initializer_size());
+    addInitializer(name, {std::ssize(prototypes) / width, width, 1, 1}, prototypes);
+    return name;
+}
+
+/// Reads the whitened features y of one block, and continues with the least ‖p‖² − 2 p · y of its \p prototypes p.
+void GraphBuilder::addNearestPrototype(std::span<const float> prototypes)
+{
+    std::vector<float> biases;
+    for (const auto prototype : prototypes | std::views::chunk(m_model.gaussian()->width())) {
+        biases.push_back(float(-std::inner_product(prototype.begin(), prototype.end(), prototype.begin(), 0.0) / 2.0));
+    }
+    addAttribute(addNode("Conv", {addPrototypes(prototypes)}), "kernel_shape", {1, 1});
+    const std::string bias = constantName();
+    addInitializer(bias, {1, std::ssize(biases), 1, 1}, biases);
+    addBias(bias);
+    addAttribute(addNode("ReduceMax"), "axes", Dims{1});
+    addWithConstant("Mul", {-2.0F});
+}
+
 /// Reads the standardized features, and continues with the Gaussian's heat map, N × 1 × rows × columns.
-/// A patch with the features z gets gain · log(‖whitening · z‖² + kLeastDistance) + offset, as in logDistances() and
-/// withGaussian(). The grouped convolution applies each block's matrix, and the one with weights of 1 sums the squares.
+/// A patch with the features z gets gain · log(‖whitening · z − prototype‖² + kLeastDistance) + offset, as in
+/// logDistances() and withGaussian(). The grouped convolution applies each block's matrix, and the one with weights of
+/// 1 sums the squares.
 void GraphBuilder::addGaussian()
 {
+    const data::PatchGaussian& gaussian = *m_model.gaussian();
     const std::int64_t features = m_model.network.input.channels;
-    const auto blocks = std::int64_t(Backbone::kTaps.size());
-    addInitializer(kWhiteningTensorName, {features, features / blocks, 1, 1}, m_model.gaussian()->whitening);
+    const auto width = std::int64_t(gaussian.width());
+    addInitializer(kWhiteningTensorName, {features, width, 1, 1}, gaussian.whitening);
     onnx::NodeProto& whitening = addNode("Conv", {kWhiteningTensorName});
     addAttribute(whitening, "kernel_shape", {1, 1});
-    addAttribute(whitening, "group", blocks);
+    addAttribute(whitening, "group", features / width);
+    const std::string whitened = m_current;
     addWithConstant("Pow", {2.0F});
     addAttribute(addWithConstant("Conv", std::vector(std::size_t(features), 1.0F), {1, features, 1, 1}), "kernel_shape",
                  {1, 1});
+    for (std::int64_t block = 0; block < features / width; ++block) {
+        if (const std::span prototypes = gaussian.prototypesOf(std::size_t(block)); !prototypes.empty()) {
+            const std::string distances = std::exchange(m_current, whitened);
+            addSlice(block * width, (block + 1) * width);
+            addNearestPrototype(prototypes);
+            addNode("Add", {distances});
+        }
+    }
+    // No node reads those of other sites. The order matters, because fromOnnx() concatenates all prototypes.
+    for (const SiteCalibration& site : m_model.sites()) {
+        for (const std::vector<float>& prototypes : site.prototypes) {
+            addPrototypes(prototypes);
+        }
+    }
+    addNode("Relu");
     addWithConstant("Add", {data::PatchGaussian::kLeastDistance});
     addNode("Log");
-    addWithConstant("Mul", {m_model.gaussian()->heatScale.gain});
-    addWithConstant("Add", {m_model.gaussian()->heatScale.offset});
+    addWithConstant("Mul", {gaussian.heatScale.gain});
+    addWithConstant("Add", {gaussian.heatScale.offset});
 }
 
 /// Returns the name of the softmax of N × \p values, and continues with the logarithm of the sum of their exponentials,

@@ -46,6 +46,8 @@ private:
     void addBias(const std::string& bias);
     void addPrecisionGuard();
     void addGaussian();
+    std::string addPrototypes(std::span<const float> prototypes);
+    void addNearestPrototype(std::span<const float> prototypes);
     void addPatchHead(const LayerSpec& head, std::span<const std::string> parameters);
     void addGoodClassLogit(const LayerSpec& head, const std::string& defect);
     std::string addLogSumExp(int values);

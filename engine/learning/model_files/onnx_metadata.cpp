@@ -3,14 +3,17 @@
 
 #include "engine/core/checksum.h"
 #include "engine/core/json/json_archive.h"
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/core/text/utf8.h"
+#include "engine/core/vector_ops.h"
 #include "engine/core/version.h"
 #include "engine/learning/model_files/layers_format.h"
 
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <ranges>
 #include <utility>
 
 namespace gossip {
@@ -165,14 +168,71 @@ void siteCalibrationFields(JsonArchive& entry, SiteCalibration& site, const Trai
     entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape()));
 }
 
-void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
+void backboneFields(JsonArchive& entry, Backbone& backbone)
 {
-    json.field("backbone", backbone, [](JsonArchive& entry, Backbone& identity) {
-        entry.field("name", identity.name);
-        entry.require("name", identity.name == truncateForDisplay(identity.name, kMaxShownPathLength));
-        entry.field("checksum", identity.checksum);
-    });
-    PatchInput& input = *model.patches();
+    entry.field("name", backbone.name);
+    entry.require("name", backbone.name == truncateForDisplay(backbone.name, kMaxShownPathLength));
+    entry.field("checksum", backbone.checksum);
+    std::optional<int> blocks;
+    std::optional<Precision> precision;
+    if (!entry.isReading()) {
+        blocks = backbone.spec.blocks;
+        precision = backbone.spec.precision;
+    }
+    entry.optionalField("blocks", blocks);
+    entry.optionalField("precision", precision);
+    backbone.spec = {blocks.value_or(12), precision.value_or(Precision::float32)};  // Version 4 had no other.
+    entry.require("blocks", backbone.spec.isValid());
+}
+
+/// Returns the prototypes of the Gaussian of \p model, and then those of each site.
+std::vector<data::Prototypes*> allPrototypesOf(TrainedModel& model)
+{
+    std::vector<data::Prototypes*> all{&std::get<data::PatchGaussian>(model.patches()->features).prototypes};
+    for (std::size_t site = 0; site < model.sites().size(); ++site) {
+        all.push_back(&model.calibration->sites[site].prototypes);
+    }
+    return all;
+}
+
+std::vector<std::vector<std::size_t>> countPrototypes(TrainedModel& model)
+{
+    std::vector<std::vector<std::size_t>> counts;
+    for (const data::Prototypes* prototypes : allPrototypesOf(model)) {
+        std::vector<std::size_t>& ofBlocks = counts.emplace_back();
+        for (const std::vector<float>& block : *prototypes) {
+            ofBlocks.push_back(block.size() / model.gaussian()->width());
+        }
+    }
+    return counts;
+}
+
+/// Deals \p values out by the untrusted \p counts of countPrototypes(). Returns false if they do not fit.
+bool restorePrototypes(TrainedModel& model, const std::vector<std::vector<std::size_t>>& counts,
+                       std::span<const float> values)
+{
+    if (counts.empty() || model.gaussian() == nullptr) {
+        return values.empty();
+    }
+    const std::vector<data::Prototypes*> all = allPrototypesOf(model);
+    const std::size_t width = model.gaussian()->width();
+    if (counts.size() != all.size() || width == 0 || !allFinite(values)) {
+        return false;
+    }
+    for (const auto& [prototypes, ofBlocks] : std::views::zip(all, counts)) {
+        for (const std::size_t count : ofBlocks) {
+            if (count > values.size() / width || ofBlocks.size() != model.patches()->backbone->taps().size()) {
+                return false;
+            }
+            prototypes->emplace_back(values.begin(), values.begin() + std::ptrdiff_t(count * width));
+            values = values.subspan(count * width);
+        }
+    }
+    return values.empty();
+}
+
+void patchInputEntries(JsonArchive& json, PatchInput& input)
+{
     json.field("pixel_statistics", input.pixelStatistics, [](JsonArchive& entry, data::Standardization& statistics) {
         entry.field("mean", statistics.mean);
         entry.field("deviation", statistics.deviation);
@@ -240,8 +300,12 @@ Metadata metadataOf(TrainedModel model)
         metadata["preprocessing"] = preprocessing;
     }
     if (const PatchInput* patches = model.patches()) {
-        Backbone backbone{patches->backbone->name, patches->backbone->checksum};
-        backboneEntries(json, model, backbone);
+        Backbone backbone{patches->backbone->name, patches->backbone->checksum, patches->backbone->spec};
+        json.field("backbone", backbone, backboneFields);
+        patchInputEntries(json, *model.patches());
+        if (model.gaussian() != nullptr) {
+            json.derived("prototypes", countPrototypes(model));
+        }
         if (model.lacksBackbone()) {
             metadata["backbone_source"] = patches->backboneSource;
         }
@@ -281,11 +345,15 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, PatchTe
     std::optional<PatchInput> patches;
     if (hasBackbone) {
         const std::string source = metadataValue(metadata, "backbone_source");
+        json.field("backbone", *backbone, backboneFields);
+        if (!json.invalidKey().empty()) {
+            return json.invalidKey();
+        }
         json.require("backbone_source", source == truncateForDisplay(source, kMaxShownPathLength));
         if (source.empty()) {
             // The file holds the positions as they were interpolated for this model's patches, not the pretrained ones.
             const auto [features, rows, columns] = input.window;
-            backbone->grid = {features / int(Backbone::kTaps.size()), rows, columns};
+            backbone->grid = {features / int(backbone->taps().size()), rows, columns};
             backbone->parameters = std::move(tensors.backbone);
         }
         patches = PatchInput{.shape = {}, .backbone = backbone, .backboneSource = source};
@@ -301,8 +369,11 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, PatchTe
     json.require("preprocessing", preprocessing.has_value());
     model.preprocessing = preprocessing.value_or(Preprocessing());
     if (hasBackbone) {
-        backboneEntries(json, model, *backbone);
+        patchInputEntries(json, *model.patches());
     }
+    std::vector<std::vector<std::size_t>> counts;
+    json.optionalField("prototypes", counts);
+    json.require("prototypes", restorePrototypes(model, counts, tensors.prototypes));
     return json.invalidKey();
 }
 

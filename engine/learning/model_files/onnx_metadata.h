@@ -15,14 +15,16 @@ using Metadata = std::map<std::string, std::string>;  ///< The values are plain 
 
 /// Returns the entries `schema_version`, `class_names`, `gossiplab` (see provenanceJson()), `layers` (as in a
 /// scenario), `input` (the size, crop and normalization that the graph also applies before the first layer) and, if
-/// present, `preprocessing` and `inspection`. A backbone adds `backbone` (its name and checksum), `pixel_statistics`,
-/// and, if the file lacks it, `backbone_source`. A study's model has `sites` and `site`.
+/// present, `preprocessing` and `inspection`. A backbone adds `backbone` (its name, checksum, blocks and precision),
+/// `pixel_statistics`, and, if the file lacks it, `backbone_source`. A study's model has `sites` and `site`, and
+/// `prototypes` counts those of each block: first of the Gaussian, and then of each site.
 Metadata metadataOf(TrainedModel model);
 
 /// The tensors of a model file that belong to a PatchInput.
 struct PatchTensors {
     std::vector<float> backbone;
-    std::vector<float> whitening;  ///< Empty unless the model has a Gaussian.
+    std::vector<float> whitening;   ///< Empty unless the model has a Gaussian.
+    std::vector<float> prototypes;  ///< Those of the Gaussian, and then those of each site.
 };
 
 /// Fails if a newer version of the program has written \p metadata in a format of its own. Without `schema_version`,

@@ -132,6 +132,8 @@ void readGraphParameters(std::string_view graph, TrainedNetwork& network, PatchT
             appendFloats(tensor.floats, patches.backbone);
         } else if (tensor.name == kWhiteningTensorName) {
             appendFloats(tensor.floats, patches.whitening);
+        } else if (tensor.name.starts_with(kPrototypesTensorPrefix)) {
+            appendFloats(tensor.floats, patches.prototypes);
         }
     }
 }
@@ -239,7 +241,7 @@ Result<void> embedBackbone(TrainedModel& model, const std::string& source)
         return {};
     }
     PatchInput& input = *model.patches();
-    const Result<BackbonePtr> loaded = loadBackbone(input.backboneSource);
+    const Result<BackbonePtr> loaded = loadBackbone(input.backboneSource, input.backbone->spec);
     if (!loaded) {
         return error(GOSSIP_TEXT("%1 holds only the head of a model and needs its backbone. %2"),
                      {source, loaded.error().message});

@@ -22,6 +22,7 @@ inline constexpr const char* kHeatMapOutputName = "heat_map";
 inline constexpr const char* kDoubtfulOutputName = "doubtful";
 inline constexpr const char* kLogitsTensorName = "logits";  ///< The input of the softmax.
 inline constexpr const char* kWhiteningTensorName = "whitening";
+inline constexpr const char* kPrototypesTensorPrefix = "prototypes.";
 inline constexpr const char* kBackboneTensorPrefix = "backbone.";
 
 /// The choices of an export. They change the graph's inputs and outputs, and not the model.

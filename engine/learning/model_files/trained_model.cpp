@@ -13,20 +13,22 @@ namespace gossip {
 namespace {
 
 /// Returns true if the whitening matrices, one per tapped block, fit the features and the head of \p network.
-bool fitsNetwork(const data::PatchGaussian& gaussian, const TrainedNetwork& network)
+bool fitsNetwork(const data::PatchGaussian& gaussian, std::size_t blocks, const TrainedNetwork& network)
 {
     if (network.layers.back().goodUnit == 0) {
         return false;
     }
     const auto features = std::size_t(network.input.channels);
-    const std::size_t blocks = Backbone::kTaps.size();
     return features % blocks == 0 && gaussian.whitening.size() == features * features / blocks;
 }
 
 bool fitsNetwork(const PatchInput& input, const TrainedNetwork& network)
 {
+    if (!input.backbone->spec.isValid()) {
+        return false;
+    }
     const auto* gaussian = std::get_if<data::PatchGaussian>(&input.features);
-    if (gaussian != nullptr && !fitsNetwork(*gaussian, network)) {
+    if (gaussian != nullptr && !fitsNetwork(*gaussian, input.backbone->taps().size(), network)) {
         return false;
     }
     if (!checkBackboneImages(input.shape)) {
@@ -66,6 +68,14 @@ data::Standardization* siteScalingOf(TrainedModel& model)
     }
     data::PatchGaussian* gaussian = gaussianOf(model);
     return gaussian == nullptr ? nullptr : &gaussian->scaling;
+}
+
+void swapPrototypes(data::PatchGaussian& gaussian, Calibration& calibration, const std::string& site)
+{
+    const auto entry = std::ranges::find(calibration.sites, site, &SiteCalibration::name);
+    if (entry != calibration.sites.end()) {
+        std::swap(gaussian.prototypes, entry->prototypes);
+    }
 }
 
 }  // namespace
@@ -140,6 +150,16 @@ void TrainedModel::setNetworkScaling(const data::Standardization& scaling)
     }
 }
 
+void TrainedModel::addSite(SiteCalibration site, const data::PatchGaussian& ofSite)
+{
+    site.scaling = ofSite.scaling;
+    site.heatScale = ofSite.heatScale;
+    if (site.name != calibration->site) {
+        site.prototypes = ofSite.prototypes;
+    }
+    calibration->sites.push_back(std::move(site));
+}
+
 InspectionRule TrainedModel::inspection() const
 {
     if (!calibration) {
@@ -191,10 +211,18 @@ Result<void> selectSite(TrainedModel& model, const std::string& site)
         }
         if (data::PatchGaussian* gaussian = gaussianOf(model)) {
             gaussian->heatScale = each.heatScale;
+            // The prototypes return to the entry of the earlier site, and those of the new one take their place.
+            for (const std::string& name : {model.calibration->site, site}) {
+                swapPrototypes(*gaussian, *model.calibration, name);
+            }
         }
         model.calibration->threshold = each.threshold;
         model.calibration->site = site;
         return {};
+    }
+    if (names.size() == 1 && !names.front().empty() && model.gaussian() != nullptr) {
+        return error(GOSSIP_TEXT("This model knows only the good parts of %1. Export it for the other site instead."),
+                     {names.front()});
     }
     if (names.size() < 2) {
         return error(GOSSIP_TEXT("--site has no effect, because this model has no settings for other sites."));

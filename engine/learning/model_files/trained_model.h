@@ -19,6 +19,11 @@
 /// becomes its input, and optionally the calibration that turns its score into a verdict.
 namespace gossip {
 
+/// What the consent and every export say about a model with a Gaussian.
+inline constexpr const char* kHoldsAveragesNote =
+    GOSSIP_TEXT("The model holds averages of small areas of its own site’s good images. Gossip Lab never sends them to "
+                "another site.");
+
 /// The layers of a model and their weights.
 struct TrainedNetwork {
     std::vector<LayerSpec> layers;  ///< The resolved layers.
@@ -64,6 +69,8 @@ struct SiteCalibration {
     double threshold = 0.0;          ///< See InspectionRule.
     data::SiteScaling scaling = {};  ///< The site's TableInput::nominal, or the scaling of its Gaussian.
     data::HeatScale heatScale = {};
+    /// Empty for Calibration::site, whose prototypes are in the Gaussian. An export has no other site's.
+    data::Prototypes prototypes = {};
 };
 
 /// The threshold of a model, which follows from a rate of false alarms.
@@ -109,6 +116,11 @@ struct TrainedModel {
     /// Reverses networkScaling(). \p scaling must have one entry for each channel of TrainedNetwork::input.
     void setNetworkScaling(const data::Standardization& scaling);
 
+    /// Adds \p site, with the settings of \p ofSite, to the calibration, whose own site must be set.
+    void addSite(SiteCalibration site, const data::PatchGaussian& ofSite);
+    /// Returns true if the model tells of the good patches of other sites than its own, and so must not be passed on.
+    [[nodiscard]] bool hasOtherSitesPatches() const { return gaussian() != nullptr && sites().size() > 1; }
+
     [[nodiscard]] InspectionRule inspection() const;
     [[nodiscard]] std::span<const SiteCalibration> sites() const;  ///< Empty without a calibration.
     [[nodiscard]] bool repeatsRows() const { return table() != nullptr && table()->nominal; }
@@ -119,7 +131,7 @@ struct TrainedModel {
     [[nodiscard]] bool hasConsistentInput() const;
 };
 
-/// Gives \p model the threshold and the scaling of one of its sites. The error lists them.
+/// Gives \p model the threshold, the scaling and the prototypes of one of its sites. The error lists them.
 Result<void> selectSite(TrainedModel& model, const std::string& site);
 
 }  // namespace gossip

@@ -79,6 +79,9 @@ Result<void> checkHeadCompatibility(const Scenario& scenario)
     if (hasBackbone != isPatchHead) {
         return error(GOSSIP_TEXT("model.backbone and the model patch-head need each other. Set both or neither."));
     }
+    if (!model.backboneSpec.isValid()) {
+        return error(GOSSIP_TEXT("model.backbone_blocks: it must be 9 or 12"));
+    }
     if (isPatchHead && augmentsImages(scenario.training.augment)) {
         return error(
             GOSSIP_TEXT(

@@ -251,7 +251,7 @@ ImageShape agreeOnImages(ImportSpec& import, const std::vector<SiteOutline>& sit
 bool usesGaussian(const Dataset& trainingSet)
 {
     const std::vector<PatchFeatures>& images = trainingSet.modelInputs().train.patches;
-    return !images.empty() && images.front().gaussian;
+    return !images.empty() && images.front().siteScaling;
 }
 
 /// Returns true if every input from \p firstInput on has the same value in all training rows.

@@ -328,6 +328,7 @@ Result<void> NodeSite::prepare(Study& study)
     m_measured.bytes += earlier.bytes;
     m_measured.heartbeatBytes += earlier.heartbeatBytes;
 
+    GOSSIP_TRY(Sites::prepare(study));
     const std::shared_ptr<study::Gaussians>& gaussians = m_folds.gaussians();
     if (!gaussians) {
         return {};
@@ -367,9 +368,7 @@ Result<void> NodeSite::share(const Study& study, study::Training training)
 
 Result<double> NodeSite::trainByGossip(const Study& study, int fold)
 {
-    if (m_folds.gaussians() && !m_folds.gaussians()->prepare(StudyArm::gossip, fold, m_options.shouldContinue)) {
-        return study::stoppedError();
-    }
+    GOSSIP_TRY(prepareGaussians({StudyArm::gossip, fold}));
     GOSSIP_TRY_ASSIGN(const std::unique_ptr<GossipRun> started, startGossipRun(study, fold));
     const int sites = int(m_sites.size());
     const double beganS = transport::steadyS();

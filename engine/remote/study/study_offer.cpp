@@ -3,6 +3,7 @@
 
 #include "engine/core/archive.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/learning/model_files/trained_model.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/study/folds.h"
 
@@ -122,6 +123,10 @@ ConsentText describeConsent(const StudyOffer& offer, const std::string& self)
          .text = {GOSSIP_TEXT("The study waits for it. It can go on with fewer partners under this consent, and any of "
                               "them can lead it if %1 stays away."),
                   {offer.members.front().name}}}};
+    if (offer.needsBackbone()) {
+        LocalizedText& stays = text.sections.front().text;
+        stays = {GOSSIP_TEXT("%1 %2"), {stays, LocalizedText{kHoldsAveragesNote, {}}}};
+    }
     text.secondTest = {GOSSIP_TEXT("Also test our model on their defects, and theirs on ours"), {}};
     return text;
 }

@@ -75,13 +75,8 @@ double independentDefects(const StudyData& data)
 {
     double parts = 0.0;
     for (std::size_t site = 0; site < data.sites.size(); ++site) {
-        if (!data.hasThreshold(site)) {
-            continue;
-        }
-        for (std::size_t kind = 0; kind < data.classes.size(); ++kind) {
-            if (int(kind) != data.goodClass) {
-                parts += data.sites[site].testParts[kind];
-            }
+        if (data.hasThreshold(site)) {
+            parts += testedDefectiveParts(data, site);
         }
     }
     return parts;
@@ -149,7 +144,8 @@ const char* localAgainstGossipSentence(const Study& study)
     if (bestGain < study::kWorthwhileGain) {
         return GOSSIP_TEXT("Over all sites, training together gains little or nothing: %2 against %1 alone.");
     }
-    return GOSSIP_TEXT("There are too few samples to tell whether training together helps: %2 against %1 alone.");
+    return GOSSIP_TEXT("There are too few samples to tell whether training together helps: %2 against %1 alone, on a "
+                       "site’s own parts.");
 }
 
 /// Names the site that gains most and the one that loses most, if the mean over all sites hides them.
@@ -343,7 +339,7 @@ LocalizedText limitAdvice(const Study& study)
                             "it, with “Crop…” in step 1%2."),
                 {keyHint("dataset.import.size=" + size), keyHint("dataset.import.crop")}};
     }
-    if (!study.data.warnings.shrinking.text.empty()) {
+    if (study.data.warnings.areImagesShrunk()) {
         return {
             GOSSIP_TEXT("Crop the images to the area that matters, with “Crop…” in step 1%1, and repeat the study."),
             {keyHint("dataset.import.crop")}};
@@ -409,6 +405,37 @@ LocalizedText keepTodaysInspectionAdvice(const Study& study)
     return sentences.text();
 }
 
+/// Returns what must be done before a trial on the line is worth its month, or nothing if the model is ready.
+LocalizedText improveFirstAdvice(const Study& study)
+{
+    constexpr double kNotableExcess = 0.04;  // Of the false alarms over those that the user has chosen.
+    const double falseAlarms = study.overAllSites(study.mainArm(), study.defaultPoint()).falseAlarms;
+    Sentences sentences;
+    if (falseAlarms > study.falseAlarmRate + kNotableExcess) {
+        sentences.add(GOSSIP_TEXT("Add good parts, since so few force a high rate of false alarms."));
+    }
+    if (hasNotableError(study)) {
+        sentences.add(limitAdvice(study));
+    }
+    if (sentences.text().text.empty()) {
+        return {};
+    }
+    return {GOSSIP_TEXT("Improve the model first. %1 Then try it beside today’s inspection for a month."),
+            {sentences.text()}};
+}
+
+/// A few misses prove no weakness, but if they are all of one kind, the trial should look out for it.
+LocalizedText onlyMissedKindAdvice(const Study& study)
+{
+    const std::vector<KindResult> kinds = study.missesByKind(study.mainArm());
+    const auto isMissed = [](const KindResult& kind) { return kind.missed > 0.0; };
+    if (!study.data.goodClass || kinds.size() < 2 || std::ranges::count_if(kinds, isMissed) != 1) {
+        return {};
+    }
+    return {GOSSIP_TEXT("All its misses are “%1”, so keep a separate check for that."),
+            {std::ranges::find_if(kinds, isMissed)->name}};
+}
+
 LocalizedText tryModelAdvice(const Study& study)
 {
     Sentences sentences;
@@ -423,6 +450,9 @@ LocalizedText tryModelAdvice(const Study& study)
     sentences.add(improvement);
     if (improvement.text.empty() && study.hasHeatMaps()) {
         sentences.add(GOSSIP_TEXT("Check that the marks lie on real defects."));
+    }
+    if (improvement.text.empty()) {
+        sentences.add(onlyMissedKindAdvice(study));
     }
     return sentences.text();
 }
@@ -569,11 +599,12 @@ LocalizedText gossipEvidence(const Study& study)
         std::vector<TextArgument> gain = gainWithInterval(*study.unseenGain);
         gain.front() = aboutUnseenKinds(study, {"%1", {gain.front()}});
         sentences.add(GOSSIP_TEXT("On kinds of which a site has fewer than five parts, it gains %1 "
-                                  "points (%2 to %3). These are tested on the other sites’ parts, which "
-                                  "cannot tell a new kind from another product."),
+                                  "points (%2 to %3). These are tested on the other sites’ parts, so some of this "
+                                  "gain may come from differences between the sites’ products."),
                       gain);
     }
-    sentences.add(GOSSIP_TEXT("A gain counts if its interval lies above 0, and its upper end reaches 5 points."));
+    sentences.add(
+        GOSSIP_TEXT("A gain counts only if its whole range lies above 0, and the range ends at 5 points or more."));
     return sentences.text();
 }
 
@@ -595,15 +626,16 @@ LocalizedText networkEvidence(const Study& study)
     } else {
         sentences.add(GOSSIP_TEXT("All training ran on one PC, with a simulated network."));
     }
-    sentences.add(GOSSIP_TEXT("One training of the shared model sends %1."),
-                  {studyTrafficText(study, study::bytesOfOneTraining(study))});
+    sentences.add(
+        GOSSIP_TEXT("One training of the shared model sends %1. The total counts every training of the study."),
+        {studyTrafficText(study, study::bytesOfOneTraining(study))});
     if (study.measured && study.measured->heartbeatBytes > 0.0) {
         sentences.add(GOSSIP_TEXT("Apart from the traffic, the PCs sent %1 of heartbeats to monitor each other."),
                       {formatBytes(study.measured->heartbeatBytes)});
     }
     if (study.hasHeatMaps()) {
-        sentences.add(GOSSIP_TEXT("The traffic includes a sum over each site’s good images, "
-                                  "from which the shared model learns what is usual."));
+        sentences.add(GOSSIP_TEXT("The traffic includes a sum from each site that tells how much its good images vary. "
+                                  "Their averages stay at the site."));
     }
     if (study.network) {
         const MeasuredNetwork& network = study.network->measured;
@@ -682,7 +714,8 @@ LocalizedText scopeEvidence(const Study& study)
             GOSSIP_TEXT("Only OK against NG is tested. The kind of defect that the model names may be wrong."));
     }
     if (study.hasHeatMaps()) {
-        sentences.add(GOSSIP_TEXT("This type of model is weak at absent or misplaced components of an assembly."));
+        sentences.add(
+            GOSSIP_TEXT("This type of model is weak at absent or misplaced things, such as a print or a component."));
     }
     if (!study.scenario.dataset.import->crop.isWhole()) {
         sentences.add(GOSSIP_TEXT("The images are cropped, and the model sees no defect outside that area."));
@@ -791,7 +824,8 @@ LocalizedText studyNextStep(const Study& study)
     if (study.verdict == StudyVerdict::notUsable) {
         return {GOSSIP_TEXT("Do not use the model as it is. %1"), {improvementAdvice(study)}};
     }
-    return tryModelAdvice(study);
+    const LocalizedText improvement = improveFirstAdvice(study);
+    return improvement.text.empty() ? tryModelAdvice(study) : improvement;
 }
 
 StudyPage::Topic missesByKindTopic(const Study& study)

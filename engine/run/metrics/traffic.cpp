@@ -110,14 +110,14 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
     return {.seconds = 2.0 * attempts * std::min(ringS, starS), .bytes = std::uint64_t(std::llround(bytes))};
 }
 
-Transfer gaussianPooling(const NetworkSpec& network, int sites, int features)
+Transfer gaussianPooling(const NetworkSpec& network, int sites, const data::PatchGaussian& gaussian)
 {
     if (sites < 2) {
         return {};
     }
     // The PC that adds the sums is one of the sites, and sends nothing to itself.
     const int others = sites - 1;
-    const auto sumBytes = double(CovarianceSum::bytes(features));
+    const auto sumBytes = double(CovarianceSum::bytes(gaussian));
     const double oneWayS = transferS(network, sumBytes, {.perReplica = others, .total = others});
     return {2.0 * oneWayS, std::uint64_t(std::llround(2.0 * others * messageTrafficBytes(sumBytes)))};
 }
@@ -131,9 +131,8 @@ Transfer transferBeforeTraining(const Scenario& scenario, const Dataset& dataset
         return {};
     }
     const std::vector<SiteNorms>& sites = dataset.fold->sites;
-    const auto features = int(sites.front().gaussian->scaling.mean.size());
     const int senders = std::min(int(sites.size()), scenario.workers.count);
-    return gaussianPooling(scenario.network, senders, features);
+    return gaussianPooling(scenario.network, senders, *sites.front().gaussian);
 }
 
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)

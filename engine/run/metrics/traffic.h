@@ -39,9 +39,9 @@ bool averagesAroundRing(const Scenario& scenario);
 /// are sent again.
 Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters);
 
-/// Returns the cost of pooling the Gaussians of \p sites, for patches with this many \p features. Each site sends its
+/// Returns the cost of pooling the Gaussians of \p sites, each like \p gaussian. Each site sends its
 /// CovarianceSum to one PC, and receives that of all.
-Transfer gaussianPooling(const NetworkSpec& network, int sites, int features);
+Transfer gaussianPooling(const NetworkSpec& network, int sites, const data::PatchGaussian& gaussian);
 
 /// Returns the cost of sending the training and validation samples to one machine over a link of \p network. Built-in
 /// data have no source files and count with their raw size.

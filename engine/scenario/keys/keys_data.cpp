@@ -324,6 +324,22 @@ void addDatasetKeys(const Rows& rows)
     addPointsKeys(rows.onlyIf(isBuiltIn).onlyIf(keyIs("dataset.id", {kPointsId})));
 }
 
+void addBackboneKeys(const Rows& rows)
+{
+    const auto lacksBackbone = [](const Scenario& s) { return s.model.backbone.empty(); };
+    const Requirement hasBackbone{std::not_fn(lacksBackbone),
+                                  {GOSSIP_TEXT("It applies only to a pretrained backbone."), {}}};
+    rows.number("model.backbone_blocks", GOSSIP_MEMBER(model.backboneSpec.blocks), 9, 12)
+        .texts(GOSSIP_TEXT("Backbone blocks"))
+        .onlyIf(hasBackbone)
+        .omittedIf(lacksBackbone);
+    rows.choice("model.backbone_precision", GOSSIP_MEMBER(model.backboneSpec.precision))
+        .texts(GOSSIP_TEXT("Backbone precision"))
+        .labels({{"int8", GOSSIP_TEXT("8-bit integers")}, {"float32", GOSSIP_TEXT("32-bit floats")}})
+        .onlyIf(hasBackbone)
+        .omittedIf(lacksBackbone);
+}
+
 void addModelKeys(const Rows& rows)
 {
     rows.choice("model.id", GOSSIP_MEMBER(model.id), idsOf(models()))
@@ -349,6 +365,7 @@ void addModelKeys(const Rows& rows)
                 "with such a model. The workers then train and exchange only the model on top of it, the head."))
         .omittedIf([](const Scenario& s) { return s.model.backbone.empty(); })
         .labelOf = backboneChoiceLabel;
+    addBackboneKeys(rows);
     rows.text("model.init", GOSSIP_MEMBER(model.init), 0, 4096)
         .texts(GOSSIP_TEXT("Initial weights"),
                GOSSIP_TEXT("The weights that all workers start with: a run folder, an exported model (.onnx) or a "

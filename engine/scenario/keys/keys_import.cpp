@@ -124,7 +124,8 @@ Result<void> requireSingleRoles(const std::vector<FolderRole>& roles, const std:
 {
     std::set<FolderRole> seen;
     for (std::size_t i = 0; i < roles.size(); ++i) {
-        const bool mustBeUnique = roles[i] == FolderRole::label || roles[i] == FolderRole::split;
+        const bool mustBeUnique =
+            roles[i] == FolderRole::label || roles[i] == FolderRole::split || roles[i] == FolderRole::kind;
         if (mustBeUnique && !seen.insert(roles[i]).second) {
             return listedTwice(pathTo(path, i), nameOf(roles[i]));
         }

@@ -201,7 +201,7 @@ class Graph(test_study.InFolder):
 
     @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
     def test_a_pretrained_model_has_its_heat_map_and_its_license(self):
-        study_of_spots(f"model.backbone={WEIGHTS}")
+        study_of_spots(f"model.backbone={WEIGHTS}", "model.backbone_precision=float32")
         run(CLI, "export", "r", "m.onnx", "--heat-map")
         for number, size in enumerate([(13, 11), (97, 131), (24, 28)]):
             save(f"new/{number}.png", noise(*size))

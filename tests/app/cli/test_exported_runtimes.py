@@ -88,7 +88,23 @@ class Runtimes(test_study.InFolder):
 
     @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
     def test_a_pretrained_model(self):
+        # The discs are so alike that the study must give up its integers.
         self.check_study_of_discs(0.05, f"model.backbone={WEIGHTS}", "dataset.import.size=[56,84]", "stop.steps=300")
+
+    @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
+    def test_a_threshold_from_integers_holds_for_floats(self):
+        test_study.write_images("data/OK", 40)
+        test_study.write_images("new", 30)
+        study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=dataset.import.size=[24,28]")
+        run(CLI, "export", "r", "m.onnx")
+        rows = predicted("new")
+        scores = np.array([float(row["score"]) for row in rows])
+        self.assertIn('"int8"', {each.key: each.value for each in onnx.load("m.onnx").metadata_props}["backbone"])
+        for name, runtime in runtimes().items():
+            exact = np.array([runtime({"image": pixels_of(row["file"])})["score"][0] for row in rows])
+            self.assertLess(abs((exact - scores).mean()), 0.15 * scores.std(), name)
+            self.assertGreater(np.corrcoef(exact, scores)[0, 1], 0.97, name)
+            self.assertAlmostEqual(runtime({"image": pixels_of("m.onnx.example.ppm")})["score"][0], announced_score(), delta=0.01)
 
     def test_a_table_whose_tolerance_is_a_tiny_part_of_its_values(self):
         draw = random.Random(1)

@@ -144,7 +144,7 @@ private Q_SLOTS:
         const QString page = flowing(output(*m_tables, {"study", "study-table"}));
         QCOMPARE(numbersIn(page), numbersIn(contentOf(m_images->path("study-table.expected.txt"))));
         for (const QString& part :
-             {QString("The shared model misses 25 % of the defects and rejects 5 % of the good parts."),
+             {QString("The shared model misses 25 % of the defects and is set to reject 5 % of the good parts."),
               QString("There are too few samples to tell whether training together helps"),
               QString("missed 24 of 95 defects"), tableTraffic() + " sent in all; a copy of the data",
               "sends " + marked(m_version == "3" ? "199.0 kB" : "900.4 kB")}) {
@@ -154,7 +154,8 @@ private Q_SLOTS:
             QJsonDocument::fromJson(output(*m_tables, {"study", "study-table", "--json"}).toUtf8()).object();
         const QJsonObject stored = jsonFile(m_tables->path("study-table/study.json"));
         QCOMPARE(json["made_with_version"].toInt(), m_version.toInt());
-        for (const char* key : {"recommendation", "headline", "bytes_sent", "prices"}) {
+        QCOMPARE(numbersIn(json["headline"].toString()), numbersIn(stored["headline"].toString()));
+        for (const char* key : {"recommendation", "bytes_sent", "prices"}) {
             QCOMPARE(json[key], stored[key]);
         }
         QVERIFY(filesIn(m_tables->path("study-table")) == before);

@@ -275,7 +275,7 @@ class Tables(InFolder):
     def test_the_page_does_not_hide_scarce_samples(self):
         good, bad = ([row for row in parts("A") if (row[-1] == "good") == wanted] for wanted in (True, False))
         write_csv("few-good.csv", good[:9] + bad + parts("B"))
-        self.assertIn("rejects 5 % to 20 % of", " ".join(run(CLI, "study", "few-good.csv", "-o", "a").split()))
+        self.assertIn("is set to reject 5 % to 20 % of", " ".join(run(CLI, "study", "few-good.csv", "-o", "a").split()))
         write_csv("few-bad.csv", good + bad[:3])
         self.assertNotIn("Try the model", run(CLI, "study", "few-bad.csv", "-o", "b"))
 
@@ -341,7 +341,8 @@ class Images(InFolder):
         write_images("data/良品", 40)
         write_images("data/不良", 30, True)
         spots = write_images("new", 10, True)
-        study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=stop.steps=600", "--set=dataset.import.size=[24,28]")
+        study("data", "r", f"--set=model.backbone={WEIGHTS}", "--set=stop.steps=600", "--set=dataset.import.size=[24,28]",
+              "--set=model.backbone_precision=float32")  # The script computes with floats, and must draw the same.
         self.assertIn("stretch", pathlib.Path("r/scenario.json").read_text())
         self.check_against_oracle("r")
         run(CLI, "export", "r", "m.onnx", "--heat-map", "--fixed-size")
@@ -352,6 +353,29 @@ class Images(InFolder):
         self.assertGreaterEqual(len(rejected), 8)  # The harmless marks look unusual too, so about one spot in ten is missed.
         for name in (f"{n + 1}-{n:03}.png" for n in rejected):
             np.testing.assert_allclose(*(np.asarray(Image.open(f"{way}/{name}"), int) for way in ("ours", "script")), atol=2)
+
+    @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
+    def test_training_alone_gets_a_fair_chance_on_tiny_images(self):
+        """A site's few patches fit its own Gaussian far better than new ones, which must not mislead its head."""
+        draw = np.random.default_rng(4)
+        for site in "AB":
+            for number, kind in enumerate(["OK"] * 30 + ["dent"] * 20):
+                pixels = draw.normal(120, 10, (16, 16)) + 20 * np.sin(np.arange(16) / {"A": 2, "B": 0.5}[site] + draw.uniform(0, 6))
+                y, x = draw.integers(4, 10, 2)
+                pixels[y:y + 3, x:x + 3] -= 80 * (kind == "dent")
+                os.makedirs(f"data/site_{site}/{kind}", exist_ok=True)
+                Image.fromarray(pixels.clip(0, 255).astype(np.uint8)).save(f"data/site_{site}/{kind}/{site}{number}.png")
+        result = study("data", "r", f"--set=model.backbone={WEIGHTS}")
+        self.assertLess(result["arms"]["local"]["own"]["missed"]["mean"], 0.2)
+        self.assertNotEqual(result["recommendation"], "together")
+
+        # Each site's export of the shared model knows the good images of that site, and no others.
+        for site in "AB":
+            run(CLI, "export", "r", f"{site}.onnx", "--model=together", f"--site=site_{site}")
+            self.assertEqual([*json.loads(pathlib.Path(f"{site}.onnx.json").read_text())["site_thresholds"]], [f"site_{site}"])
+        own, other = ([float(row["score"]) for row in rows_of(run(CLI, "predict", f"{site}.onnx", "data/site_B/OK", "--csv", "-q"))]
+                      for site in "BA")
+        self.assertLess(np.mean(own), np.mean(other) - 1)
 
     def test_questions_are_asked_on_a_terminal_and_blank_frames_are_doubted(self):
         for name in "OK", "OK_added", "NG":

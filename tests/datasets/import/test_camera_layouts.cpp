@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(countFoundParts(*import->data), kParts);
         QCOMPARE(countDividedParts(*import), 0);
         const std::string assumption = import->data->import.warnings.assumptions.at(0).str();
-        QCOMPARE(assumption.ends_with("each image counts as a part of its own."), photos == 1);
+        QCOMPARE(assumption.ends_with("count as different parts."), photos == 1);
 
         QVERIFY(!import->report.proposal.dataset.import->partPattern.empty());
         const Result<ImportResult> again = inspectDataset(import->report.proposal);

@@ -321,6 +321,8 @@ private Q_SLOTS:
         row("lots", "lotA/OK/# lotA/NG/# lotB/OK/# lotB/NG/#", true);
         row("copies", "plain/OK/# plain/NG/# augmented/OK/# augmented/NG/#", true);
         row("kinds below the classes", "OK/front/# OK/rear/a# NG/dent/# NG/pit/#", true);
+        row("kinds below the defects", "good/# defective/dent/# defective/pit/#", false);
+        row("days below the defects", "good/# defective/day1/# defective/day2/#", true);
         row("a further level", "A/OK/x/# A/NG/y/# B/OK/x/# B/NG/y/#", true);
         row("masks beside their images", "good/# crack/# crack/#_mask", false);
         row("masks in another tree", "good/# crack/# ground_truth/crack/#_mask", false);
@@ -339,6 +341,27 @@ private Q_SLOTS:
         const ImportResult import = inspected();
         QVERIFY(!import.report.questions.empty());
         QCOMPARE(!import.data->import.warnings.toFix.empty(), blocks);
+    }
+
+    void foldersThatDivideOnlyTheDefectsAreTheirKinds()
+    {
+        int seed = 0;
+        for (const char* folder : {"good", "defective", "defective/crack", "defective/dent"}) {
+            ++seed;
+            write(images(QByteArray("site_A/") + folder, 12, seed) +
+                  images(QByteArray("site_B/") + folder, 12, 10 + seed));
+        }
+        const ImportResult import = inspected();
+        const auto classesOf = [](const ImportResult& each) {
+            return std::set(each.data->classNames.begin(), each.data->classNames.end());
+        };
+        QCOMPARE(classesOf(import), (std::set<std::string>{"crack", "defective", "dent", "good"}));
+        QCOMPARE(import.report.goodClass, "good");
+        QCOMPARE(import.report.sites.size(), 2U);
+        const Question& question = import.report.questions.at(0);
+        QCOMPARE(question.text.str(), "Are these folders kinds of defect?");
+        QCOMPARE(classesOf(inspected(question.choices.front().settings)), classesOf(import));
+        QCOMPARE(classesOf(inspected(question.choices.back().settings)), (std::set<std::string>{"defective", "good"}));
     }
 
     void imagesOfOneClassAreNotTakenAsGoodUnasked_data()

@@ -123,7 +123,7 @@ void TestProposal::theDurationIsNearTheMeasuredOne()
     data.groupNames = {"A", "B", "C"};
     data.train.labels.resize(663);
     data.shape = {1, 252, 210};
-    QVERIFY(isNear(257.0));
+    QVERIFY(isNear(101.0));
 
     scenario.model = {};
     scenario.model.id = "piecewise-linear";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
 #include "datasets/catalog/catalog.h"
+#include "datasets/import/image_checks/shortcut_detection.h"
 #include "datasets/import/import.h"
-#include "datasets/import/shortcut_detection.h"
 #include "datasets/proposal/import_export.h"
 #include "datasets/proposal/inspect.h"
 #include "engine/scenario/parser.h"

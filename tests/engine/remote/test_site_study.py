@@ -175,7 +175,6 @@ class Studies(unittest.TestCase):
     @needs_backbone
     def test_images_agree_with_one_pc_and_stay_at_their_sites(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES) as c:
-            # Smaller images give a lone site too few patches for its Gaussian, and it would miss nearly every defect.
             images, packets = write_images(c, side=32), []
             if c.switch:
                 c.switch.capture = packets

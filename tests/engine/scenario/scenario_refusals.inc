@@ -239,7 +239,7 @@ row("one level", R"({"dataset": {"import": {"pixel_range": 4095}}})",
 row("only other categories", R"({"dataset": {"import": {"categories": {"machine": ["*"]}}}})",
     "dataset.import.categories.machine: there are 0 categories; specify 1 to 32, plus \"*\" for all other values");
 row("an unknown folder role", R"({"dataset": {"import": {"levels": ["site", "label"]}}})",
-    "dataset.import.levels[1]: \"label\" is not valid; it must be one of site, split, class, part, ignore");
+    "dataset.import.levels[1]: \"label\" is not valid; it must be one of site, split, class, kind, part, ignore");
 row("two class levels", R"({"dataset": {"import": {"levels": ["class", "class"]}}})",
     "dataset.import.levels[1]: \"class\" is listed twice");
 row("a class merged into two", R"({"dataset": {"import": {"classes": {"a": ["x"], "b": ["x"]}}}})",

@@ -9,6 +9,7 @@
 #include "engine/scenario/parser.h"
 #include "engine/study/more_detail.h"
 #include "engine/study/study_driver.h"
+#include "engine/study/study_model.h"
 #include "engine/study/study_training.h"
 #include "tests/support/sample_studies.h"
 
@@ -18,6 +19,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 #include <atomic>
+#include <cmath>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -131,9 +133,24 @@ private Q_SLOTS:
         };
         QCOMPARE(offered(0.4, "Shrunk.", 196, 266), std::pair(392, 532));
         QCOMPARE(offered(0.4, "Shrunk.", 56, 896), std::pair(112, 1022));
+        QCOMPARE(offered(0.4, "Shrunk.", 336, 336), std::pair(504, 504));
         QCOMPARE(offered(0.4, "Shrunk.", 392, 532), std::pair(0, 0));
         QCOMPARE(offered(0.4, "", 196, 266), std::pair(0, 0));
         QCOMPARE(offered(0.0, "Shrunk.", 196, 266), std::pair(0, 0));
+    }
+
+    void aTrialIsAdvisedOnlyForAModelThatIsReady()
+    {
+        const auto nextStep = [](double missed, std::uint32_t samples, bool hasSpareDetail = false) {
+            Study study = sampleStudy({.local = missed, .together = missed, .defects = samples, .sites = 1});
+            study.prices = {};
+            study.data.warnings.hasSpareDetail = hasSpareDetail;
+            return studyPage(study).nextStep.str();
+        };
+        QVERIFY(nextStep(0.02, 100).starts_with("Try the model beside"));
+        QVERIFY(nextStep(0.15, 100).starts_with("Improve the model first. "));
+        QVERIFY(nextStep(0.15, 100, true).starts_with("Improve the model first. Crop the images"));
+        QVERIFY(nextStep(0.0, 10).starts_with("Improve the model first. Add good parts"));
     }
 
     void missesAreCountedByKindAndTheAdviceNamesTheLimit()
@@ -142,12 +159,33 @@ private Q_SLOTS:
         study.prices = {};
         study.scenario.model.backbone = "any";
         QCOMPARE(studyPage(study).kinds.text.str(), std::string("“dent” 20 of 100 · “crack” 20 of 100"));
-        QVERIFY(studyPage(study).nextStep.str().ends_with("Add more defects like those that it missed."));
+        QCOMPARE(studyPage(study).nextStep.str(), "Improve the model first. Add more defects like those that it "
+                                                  "missed. Then try it beside today’s inspection for a month.");
         QVERIFY(studyPage(study).evidence.back().text.str().find("absent or misplaced") != std::string::npos);
         study.arms[std::size_t(StudyArm::gossip)]->bySite[1].mistakes[2] = 60;
         QCOMPARE(studyPage(study).kinds.text.str(), std::string("“crack” 60 of 100 · “dent” 20 of 100"));
         QVERIFY(studyPage(study).nextStep.str().find("“crack” at all, since it misses 60 of 100, against 20") !=
                 std::string::npos);
+    }
+
+    void aKindWithAllOfTheFewMissesKeepsItsOwnCheck()
+    {
+        Study study = sampleStudy({.together = 0.02});
+        study.prices = {};
+        QVERIFY(!studyPage(study).nextStep.str().contains("separate check"));
+        for (auto& site : study.arms[std::size_t(StudyArm::gossip)]->bySite) {
+            site.mistakes[1] = 0;
+        }
+        QVERIFY(studyPage(study).nextStep.str().contains("All its misses are “crack”"));
+    }
+
+    void theMissesOfASiteHaveARange()
+    {
+        const Study study = sampleStudy({.together = 0.2});
+        // Wilson's interval for 20 of 100 is 13.3 % to 28.9 %.
+        const auto [low, high] = expectedMisses(study, {StudyArm::gossip, 0, study.defaultPoint()});
+        QCOMPARE(std::lround(1000 * low), 133);
+        QCOMPARE(std::lround(1000 * high), 289);
     }
 
     void aFewDefectsAreCountedAndNoneGiveNoMissRate()

@@ -252,8 +252,9 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
         return valueOf(setStudyNetwork(path("backbone"), network)).network->trainingS;
     };
     QVERIFY(std::abs(secondsOn(0.0, 0.0) - 30 * 0.01) < 0.001);  // Each site makes 30 steps of at least 10 ms.
-    // The sum for the Gaussian goes there and back. It is one triangle of 64 features for each of three blocks.
-    constexpr double kSumBits = 3 * (64 * 65 / 2) * 32;
+    // The sum for the Gaussian goes there and back. It has a triangle and the variances of 64 features for each of two
+    // blocks.
+    constexpr double kSumBits = 2 * (64 * 65 / 2 + 64) * 32;
     QVERIFY(secondsOn(0.0, 0.01) > 2 * kSumBits / 10'000);
     const double slow = secondsOn(800.0, 0.0);
     QVERIFY(slow > 0.9);  // A site may get only 30 steps ahead of the reports of the others.

@@ -655,7 +655,8 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
     QTest::keyClick(list, Qt::Key_C);
-    QVERIFY(shows(" are NG · 0 of"));
+    QVERIFY(shows("The model rejects "));
+    QVERIFY(shows(" · 0 of"));
     m_rig.language().setChoice("ja");
     processPendingEvents();
     QCOMPARE(clippedTexts(&window()), QStringList());
@@ -713,6 +714,7 @@ void TestStudyScreen::watchingTrainsTheGossipArm()
     QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
     QCOMPARE(run.mainRun().scenario.protocol.id, session().study()->scenario.protocol.id);
     QCOMPARE(run.mainRun().summary->outcome, RunState::finished);
+    QCOMPARE(m_rig.lab().settings().rivalProtocol(), "isolated");
 }
 
 void TestStudyScreen::theOtherVerdictsAreShown_data()

@@ -107,15 +107,8 @@ protected:
         painter.setRenderHint(QPainter::SmoothPixmapTransform);
         painter.setTransform(stepsToPixels());
         painter.drawImage(kUncropped, m_image);
-        for (const QRect& unused : QRegion(kUncropped).subtracted(m_crop)) {
-            painter.fillRect(unused, QColor(0, 0, 0, 150));
-        }
         painter.resetTransform();
-        // Two colors keep the outline visible on any image.
-        for (const QPen& pen : {QPen(Qt::white, 4), QPen(theme().primary, 2)}) {
-            painter.setPen(pen);
-            painter.drawRect(stepsToPixels().mapRect(m_crop));
-        }
+        drawCropFrame(painter, stepsToPixels().mapRect(kUncropped), stepsToPixels().mapRect(m_crop));
     }
 
     void mousePressEvent(QMouseEvent* event) override { m_anchor = stepsToPixels().inverted().map(event->position()); }

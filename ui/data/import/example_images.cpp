@@ -102,10 +102,23 @@ void ExampleImages::readImages(const datasets::ImportResult& import, const std::
     }
 }
 
-ExampleStrip::ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side)
+void drawCropFrame(QPainter& painter, const QRect& image, const QRect& crop)
+{
+    for (const QRect& unused : QRegion(image).subtracted(crop)) {
+        painter.fillRect(unused, QColor(0, 0, 0, 150));
+    }
+    // Two colors keep the outline visible on any image.
+    for (const QPen& pen : {QPen(Qt::white, 4), QPen(theme().primary, 2)}) {
+        painter.setPen(pen);
+        painter.drawRect(crop);
+    }
+}
+
+ExampleStrip::ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side, const ImageArea& area)
     : m_images(images),
       m_samples(std::move(samples)),
-      m_side(side)
+      m_side(side),
+      m_area(area)
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(&images, &ExampleImages::loaded, this, [this] { update(); });
@@ -134,6 +147,13 @@ void ExampleStrip::paintEvent(QPaintEvent*)
             QRect target({}, image.size().scaled(tile.size(), Qt::KeepAspectRatio));
             target.moveCenter(tile.center());
             painter.drawImage(target, image);
+            if (!m_area.isWhole()) {
+                const auto pointAt = [&target](double x, double y) {
+                    return target.topLeft() + QPointF(x * target.width(), y * target.height());
+                };
+                drawCropFrame(painter, target,
+                              QRectF(pointAt(m_area.left, m_area.top), pointAt(m_area.right, m_area.bottom)).toRect());
+            }
         }
         tile.translate(m_side + kExampleGap, 0);
     }

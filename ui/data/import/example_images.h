@@ -50,11 +50,15 @@ private:
     BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
+/// Outlines \p crop, and dims the rest of \p image.
+void drawCropFrame(QPainter& painter, const QRect& image, const QRect& crop);
+
 /// A row of images. It shows as many of its samples as fit.
 class ExampleStrip : public QWidget {
 public:
     /// \param side  The width and height of each image, in pixels.
-    ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side);
+    /// \param area  Is framed on each image, unless it is the whole.
+    ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side, const ImageArea& area = {});
 
     [[nodiscard]] QSize sizeHint() const override;
 
@@ -65,6 +69,7 @@ private:
     ExampleImages& m_images;
     std::vector<std::size_t> m_samples;
     int m_side;
+    ImageArea m_area;
 };
 
 }  // namespace gossip::ui

@@ -129,6 +129,7 @@ void FolderRoles::addLevel()
     box->setAccessibleName(tr("Role of folder level %1").arg(level + 1));
     box->addItem(tr("sites"), int(FolderRole::site));
     box->addItem(tr("classes"), int(FolderRole::label));
+    box->addItem(tr("kinds of defect"), int(FolderRole::kind));
     box->addItem(tr("training or test"), int(FolderRole::split));
     box->addItem(tr("parts or lots"), int(FolderRole::part));
     box->addItem(tr("no meaning"), int(FolderRole::ignore));
@@ -166,7 +167,8 @@ void FolderRoles::chooseRole(std::size_t level)
     if (chosen == FolderRole::split) {
         import.splitColumn.clear();  // It may decline any given split.
     }
-    const bool changesClasses = (before == FolderRole::label) != (chosen == FolderRole::label);
+    const auto givesClasses = [](FolderRole role) { return role == FolderRole::label || role == FolderRole::kind; };
+    const bool changesClasses = before != chosen && (givesClasses(before) || givesClasses(chosen));
     if (changesClasses) {
         import.classPattern.clear();
         import.classes.clear();

@@ -25,6 +25,7 @@ constexpr std::size_t kMaxAnswerButtons = 3;
 constexpr std::size_t kMaxQuestionImages = 2;
 constexpr Px kMaxAnswerWidth(320);  ///< An answer may quote a long path, and three must fit the card.
 constexpr Px kQuestionImageSide(48);
+constexpr Px kFramedImageSide(96);
 constexpr Px kSampleListWidth(760);
 constexpr Px kSampleListHeight(420);
 
@@ -93,7 +94,8 @@ QWidget* ImportFindings::makeCard(const datasets::Question& question)
     if (m_session.found()->files && !question.samples.empty()) {
         std::vector<std::size_t> samples = question.samples;
         samples.resize(std::min(kMaxQuestionImages, samples.size()));
-        row->addWidget(new ExampleStrip(m_session.examples(), samples, kQuestionImageSide.rounded()));
+        const Px side = question.area.isWhole() ? kQuestionImageSide : kFramedImageSide;
+        row->addWidget(new ExampleStrip(m_session.examples(), samples, side.rounded(), question.area));
     }
     auto* texts = new QVBoxLayout;
     texts->setSpacing(0);

@@ -197,6 +197,11 @@ Result<void> ImportSession::assign(const std::vector<std::string>& assignments)
     Scenario plain = requested();
     plain.model.backbone.clear();  // Only the proposal has the head that a backbone needs to be valid.
     GOSSIP_TRY_ASSIGN(const Scenario assigned, parseScenario(toJson(plain), assignments));
+    // A new area needs a new image size. No answer changes anything else along with it.
+    if (const ImageArea& crop = assigned.dataset.import->crop; crop != requested().dataset.import->crop) {
+        setCrop(crop);
+        return {};
+    }
     ImportSettings next = m_settings;
     next.requested.dataset = assigned.dataset;
     change(std::move(next));

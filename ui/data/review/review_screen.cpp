@@ -68,7 +68,7 @@ QString trialHeadline(const Review& review, const StudyData& data)
     QStringList counts;
     const Review::Verdicts verdicts = data.goodClass ? review.newVerdicts() : Review::Verdicts();
     if (verdicts.judged > 0) {
-        counts << ReviewScreen::tr("%L1 of %L2 are NG").arg(verdicts.rejected).arg(verdicts.judged);
+        counts << ReviewScreen::tr("The model rejects %L1 of %L2").arg(verdicts.rejected).arg(verdicts.judged);
     }
     if (trial.defects > 0) {
         const QString mistakes =

@@ -97,6 +97,9 @@ void ModelScreen::refresh()
     if (hasThreshold && m_session.study()->hasSites() && !m_session.study()->data.isTable) {
         sentences << tr("Export once for each site, because the file is set to that site’s good parts.");
     }
+    if (model && m_session.study()->hasHeatMaps()) {
+        sentences << engineText(LocalizedText{kHoldsAveragesNote, {}});
+    }
     sentences << tr(
         "The threshold applies to the export and to samples that you add or start to watch, but not to the result.");
     m_explanation->setText(sentences.join(u' '));

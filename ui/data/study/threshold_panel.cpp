@@ -63,14 +63,18 @@ ThresholdPanel::ThresholdPanel(const StudySession& session, ModelChoice& choice)
 QString ThresholdPanel::errorText(const Study& study, const StudyModel& model)
 {
     if (!study.data.isScored(model.site)) {
-        return QStringLiteral("–");
+        return tr("Not tested");
     }
     const double wrong = study.arm(model.arm)->bySite[model.site].curve[model.point].error;
     if (!study.data.goodClass) {
         return percentText(1.0 - wrong, 0);
     }
     const double defects = study.data.defects(model.site);
-    return tr("%L1 of %L2 (%3)").arg(qRound64(wrong * defects)).arg(qRound64(defects)).arg(percentText(wrong, 0));
+    const auto [low, high] = expectedMisses(study, model);
+    return tr("%L1 of %L2 (expect %3 to %4)")
+        .arg(qRound64(wrong * defects))
+        .arg(qRound64(defects))
+        .arg(percentText(low, 0), percentText(high, 0));
 }
 
 void ThresholdPanel::refresh()

@@ -498,6 +498,9 @@ QString RunTexts::outcomeClause(const LabRun& run)
         const QString target = compactPercentText(run.scenario.effectiveTargetAccuracy());
         return tr("%1 reached %2 after %3").arg(shortName(run), target, costOfTarget(run));
     }
+    if (run.scenario.evaluation.metric == Metric::detectionRate) {
+        return tr("%1 finds %2 of the defects").arg(shortName(run), percentText(run.quality()));
+    }
     return tr("%1 ended at %2").arg(shortName(run), percentText(run.quality()));
 }
 

@@ -19,9 +19,13 @@ namespace {
 GOSSIP_KERNEL void scorePatches(const std::int16_t* values, std::span<const float> weights, std::span<float> scores)
 {
     constexpr std::size_t kLanes = 32;  // It divides the number of features.
+    constexpr std::ptrdiff_t kAhead = 1024;
+    const std::int16_t* end = values + weights.size() * scores.size();
     for (float& score : scores) {
         float sums[kLanes] = {};
         for (std::size_t i = 0; i < weights.size(); i += kLanes, values += kLanes) {
+            // The processor's own prefetching stops at the end of each page.
+            __builtin_prefetch(values + std::min(kAhead, end - values));
             for (std::size_t lane = 0; lane < kLanes; ++lane) {
                 sums[lane] += float(values[lane]) * weights[i + lane];
             }
@@ -106,7 +110,7 @@ private:
     /// \return The log-odds of a defect.
     float pool(const Frame& frame, const PatchFeatures& image, std::span<float> heat, std::span<float> pooled) const
     {
-        const data::Standardization& scaling = image.gaussian ? image.gaussian->scaling : *frame.scaling;
+        const data::Standardization& scaling = image.siteScaling ? *image.siteScaling : *frame.scaling;
         if (!hasGoodClass()) {
             // All patches count equally, and their mean is known.
             for (std::size_t i = 0; i < m_features; ++i) {
@@ -124,16 +128,22 @@ private:
             kPatchBiasInput * frame.at(m_biases)[m_goodClass] -
             std::transform_reduce(scaledWeights.begin(), scaledWeights.end(), scaling.mean.begin(), 0.0F);
         for (std::size_t patch = 0; patch < m_patches; ++patch) {
-            heat[patch] = offset + (image.gaussian ? image.heat[patch] : 0.0F);
+            heat[patch] = offset + (image.siteScaling ? image.heat[patch] : 0.0F);
         }
         vectorized<scorePatches>()(image.values.data(), scaledWeights, heat);
         const float total = logSumOfExponentials(heat);
         std::ranges::fill(pooled, 0.0F);
+        // A few hot patches have nearly all the weight. A gradient can do without those that add up to less than 1 %.
+        const float leastShare = m_isTraining ? 0.01F / float(m_patches) : 0.0F;
+        float pooledShare = 0.0F;
         for (std::size_t patch = 0; patch < m_patches; ++patch) {
-            vectorized<addPatch>()(&image.values[patch * m_features], std::exp(heat[patch] - total), pooled);
+            if (const float share = std::exp(heat[patch] - total); share >= leastShare) {
+                vectorized<addPatch>()(&image.values[patch * m_features], share, pooled);
+                pooledShare += share;
+            }
         }
         for (std::size_t i = 0; i < m_features; ++i) {
-            pooled[i] = (pooled[i] * PatchFeatures::kUnit - scaling.mean[i]) / scaling.deviation[i];
+            pooled[i] = (pooled[i] * (PatchFeatures::kUnit / pooledShare) - scaling.mean[i]) / scaling.deviation[i];
         }
         return total - std::log(float(m_patches));
     }
@@ -147,10 +157,10 @@ private:
         const auto smoothing = float(m_options.labelSmoothing);
         const float weight = m_options.classWeights[label] / float(frame.samples.size());
         for (std::size_t k = 0; k < m_classes; ++k) {
-            // Label smoothing spreads over "good or not" for the good class, and over the defect types for the others.
-            const std::size_t choices = k == m_goodClass ? 2 : defectTypes;
-            const float labelTarget = k == label ? 1.0F - smoothing : 0.0F;
-            const float target = labelTarget + smoothing / float(choices);
+            // Label smoothing spreads only over the defect types. On "good or not", it would teach the head to
+            // suppress the heat of clear defects.
+            const float spread = k == m_goodClass ? 0.0F : smoothing;
+            const float target = (k == label ? 1.0F - spread : 0.0F) + spread / float(defectTypes);
             float diffLogit = 0.0F;
             if (k == m_goodClass) {
                 // This is the binary cross-entropy. The sign of its gradient is reversed, because this row scores

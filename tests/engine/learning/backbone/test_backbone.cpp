@@ -108,6 +108,47 @@ private Q_SLOTS:
         QCOMPARE((*wrapped)->parameters, m_backbone->parameters);
     }
 
+    void nineBlocksGiveTheFirstFeaturesOfTwelve()
+    {
+        const ImageShape shape{3, 30, 44};
+        const BackbonePtr shorter = *loadBackbone(path("random.safetensors"), {.blocks = 9});
+        const PatchFeatures nine = FeatureExtractor(shorter, shape).extract(patternImage(shape));
+        const PatchFeatures twelve = FeatureExtractor(m_backbone, shape).extract(patternImage(shape));
+        QCOMPARE(3 * nine.values.size(), 2 * twelve.values.size());
+        for (std::size_t i = 0; i < nine.values.size(); ++i) {
+            QCOMPARE(nine.values[i], twelve.values[i / 128 * 192 + i % 128]);
+        }
+        // The cache must tell the settings apart.
+        QCOMPARE(3 * featuresBy(*shorter).size(), 2 * featuresBy(*m_backbone).size());
+        QVERIFY(featuresBy(**loadBackbone(path("random.safetensors"), {9, Precision::float32})) !=
+                featuresBy(*shorter));
+    }
+
+    /// Features have a variance of 1. A sum that saturates, or a wrong offset, would cause an error of that order.
+    void integersStayNearFloats()
+    {
+        std::vector<std::string> files{path("random.safetensors")};
+        if (!pretrainedWeights().empty()) {
+            files.push_back(pretrainedWeights());
+        }
+        for (const std::string& file : files) {
+            // The last has more tokens than one band of the attention.
+            for (const ImageShape& shape : {ImageShape{1, 4, 4}, ImageShape{1, 20, 60}, ImageShape{3, 154, 168}}) {
+                const auto featuresWith = [&](Precision precision) {
+                    return FeatureExtractor(*loadBackbone(file, {9, precision}), shape).extract(patternImage(shape));
+                };
+                const PatchFeatures rounded = featuresWith(Precision::int8);
+                const PatchFeatures exact = featuresWith(Precision::float32);
+                double squares = 0.0;
+                for (std::size_t i = 0; i < exact.values.size(); ++i) {
+                    squares += std::pow((rounded.values[i] - exact.values[i]) * double(PatchFeatures::kUnit), 2);
+                }
+                const double meanSquare = squares / double(exact.values.size());
+                QVERIFY2(meanSquare < 0.02, qPrintable(QString::number(meanSquare)));
+            }
+        }
+    }
+
     /// If the golden values must change, so must kFeatureFormat in feature_cache.cpp.
     void featuresMatchPyTorch()
     {
@@ -115,7 +156,7 @@ private Q_SLOTS:
             QSKIP("The pretrained weights are missing; tests/run.sh --all downloads them.");
         }
         QVERIFY(installBackbone(*findPretrainedBackbone(kDefaultBackbone), pretrainedWeights()));
-        const Result<BackbonePtr> backbone = loadBackbone(kDefaultBackbone);
+        const Result<BackbonePtr> backbone = loadBackbone(kDefaultBackbone, {.precision = Precision::float32});
         QVERIFY(backbone);
         for (const auto& golden : nlohmann::json::parse(std::ifstream(GOSSIP_TEST_DATA "/backbone_golden.json"))) {
             const ImageShape shape{golden["shape"][0], golden["shape"][1], golden["shape"][2]};
@@ -171,7 +212,8 @@ private Q_SLOTS:
     {
         const std::vector<std::uint8_t> image(16 * 16, 'x');
         (void)FeatureCache(m_backbone, {1, 16, 16}).featuresOf(image);
-        const std::string key = "features-1 " + m_backbone->checksum + " 16 16\n" + std::string(image.size(), 'x');
+        const std::string key =
+            "features-1 " + m_backbone->checksum + " 16 16 12 int8\n" + std::string(image.size(), 'x');
         QCOMPARE(cacheFiles().at(0).filename().string(), weightsChecksum(key));
     }
 
@@ -244,7 +286,8 @@ private Q_SLOTS:
         const std::vector<std::uint8_t> image = patternImage(shape);
         std::ofstream(path("new.pgm"), std::ios::binary) << "P5\n16 16\n255\n"
                                                          << std::string(image.begin(), image.end());
-        const ModelFilePtr model = *ModelFile::compile(modelWithBackbone(path("random.safetensors"), shape));
+        const ModelFilePtr model =
+            *ModelFile::compile(modelWithBackbone(path("random.safetensors"), shape, m_backbone->spec));
         const auto logitsWith = [&](const FeatureCache* features) {
             datasets::Predictor predictor(model, model->inspection(), features);
             predictor.add(path("new.pgm"));

@@ -94,6 +94,71 @@ private Q_SLOTS:
         QVERIFY(!toOnnx(m_model));
     }
 
+    void theBackboneRunsAsItDidInTraining()
+    {
+        const BackboneSpec spec{9, Precision::int8};
+        TrainedModel model = test::modelWithBackbone(path("net.safetensors"), kImages, spec);
+        test::addRandomGaussian(model);
+        const LabeledSamples image = test::randomImages(kImages, 1);
+        const std::vector<double> logits = test::logitsOf(model, image.pixels);
+        for (const std::string& source : {std::string(), path("net.safetensors")}) {
+            model.patches()->backboneSource = source;
+            QVERIFY(writeModel(model, path("nine.onnx")));
+            const ModelFilePtr read = *ModelFile::read(path("nine.onnx"));
+            QVERIFY(read->description().patches()->backbone->spec == spec);
+            const std::vector<float> found = read->predict(image, 0).logits;
+            QVERIFY(std::abs(double(found[0] - found[1]) - (logits[0] - logits[1])) < 1e-4);
+            removeModel(path("nine.onnx"));
+        }
+    }
+
+    void anExportHasOnlyThePrototypesOfItsSite()
+    {
+        test::addRandomGaussian(m_model, 7);
+        const data::PatchGaussian nagoya = *m_model.gaussian();
+        m_model.patches()->features = m_model.networkScaling();
+        test::addRandomGaussian(m_model, 3);
+        m_model.goodClass = "good";
+        m_model.calibration = {.site = "Osaka"};
+        m_model.addSite({"Osaka"}, *m_model.gaussian());
+        m_model.addSite({"Nagoya"}, nagoya);
+        std::ofstream(path("both.onnx"), std::ios::binary) << *toOnnx(m_model);
+        const auto holds = [this](const char* file, const data::PatchGaussian& gaussian) {
+            const std::vector<float>& last = gaussian.prototypes.back();
+            return contentOf(path(file))
+                .contains(std::string_view(reinterpret_cast<const char*>(last.data()), sizeof(float) * last.size()));
+        };
+        QVERIFY(holds("both.onnx", nagoya));
+
+        QVERIFY(ModelFile::convert(path("both.onnx"), path("osaka.onnx"), {}, "Osaka"));
+        QVERIFY(ModelFile::convert(path("both.onnx"), path("nagoya.onnx"), {}, "Nagoya"));
+        QCOMPARE(readModel(path("osaka.onnx"))->gaussian()->prototypes, m_model.gaussian()->prototypes);
+        QCOMPARE(readModel(path("nagoya.onnx"))->gaussian()->prototypes, nagoya.prototypes);
+        QVERIFY(!holds("osaka.onnx", nagoya));
+        QVERIFY(!holds("nagoya.onnx", *m_model.gaussian()));
+        QVERIFY(contentOf(path("osaka.onnx.json")).contains("holds averages"));
+        QCOMPARE(ModelFile::read(path("osaka.onnx"), "Nagoya").error().str(),
+                 "This model knows only the good parts of Osaka. Export it for the other site instead.");
+    }
+
+    void countsThatDoNotFitThePrototypesAreRefused()
+    {
+        test::addRandomGaussian(m_model, 2);
+        m_model.patches()->backboneSource = path("net.safetensors");
+        Metadata metadata = metadataOf(m_model);
+        QCOMPARE(metadata["prototypes"], "[[0,2,2]]");
+        const auto refusedEntry = [&](const char* counts) {
+            metadata["prototypes"] = counts;
+            TrainedModel read;
+            return applyMetadata(metadata, read, {{}, m_model.gaussian()->whitening, std::vector(256, 1.0F)});
+        };
+        QCOMPARE(refusedEntry("[[0,2,2]]"), "");
+        for (const char* counts : {"[]", "[[0,2,1]]", "[[0,2,3]]", "[[2,2]]", "[[0,2,2],[]]", "[[0,-2,6]]",
+                                   "[[288230376151711744,2,2]]", "7"}) {
+            QCOMPARE(refusedEntry(counts), "prototypes");
+        }
+    }
+
     void brightnessIsJudgedByPixelsAndNotByFeatures()
     {
         const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
@@ -118,7 +183,10 @@ private Q_SLOTS:
         QVERIFY(stored);
         QVERIFY(stored->tensors.size() == 2);
         QVERIFY(nlohmann::json::parse(stored->metadata.at("backbone")) ==
-                nlohmann::json({{"name", "net.safetensors"}, {"checksum", m_model.patches()->backbone->checksum}}));
+                nlohmann::json({{"name", "net.safetensors"},
+                                {"checksum", m_model.patches()->backbone->checksum},
+                                {"blocks", 12},
+                                {"precision", "float32"}}));
     }
 
     void aHeadFindsItsBackboneAndIsExportedWithIt()

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/import/image_warnings.h"
+#include "datasets/import/image_checks/image_warnings.h"
 
-#include "datasets/import/shortcut_detection.h"
+#include "datasets/images/image_sample.h"
+#include "datasets/import/image_checks/crop_proposal.h"
+#include "datasets/import/image_checks/shortcut_detection.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/key_hint.h"
 
@@ -158,12 +160,46 @@ void addLevelWarnings(ImportReport& report, const DecodedImages& images)
         flattened);
 }
 
+/// Returns ImageTraits::corners for squares of an eighth of each side.
+std::array<float, kCornerTraits> cornersOf(const DecodedImages& images, std::size_t index)
+{
+    const ImageShape& shape = images.shape;
+    const ImageMetadata& file = images.metadata[index];
+    std::array<float, kCornerTraits> corners{};
+    if (file.height == 0) {
+        return corners;
+    }
+    const auto [top, left, size] =
+        placementFor({file.height, file.width}, {shape.height, shape.width}, images.preprocessing.fit);
+    const int rows = std::max(1, size.height / 8);
+    const int columns = std::max(1, size.width / 8);
+    const std::uint8_t* plane = images.grayPlane(index).data();
+    auto next = corners.begin();
+    for (const int firstRow : {top, top + size.height - rows}) {
+        for (const int firstColumn : {left, left + size.width - columns}) {
+            double sum = 0.0;
+            double squares = 0.0;
+            for (int row = firstRow; row < firstRow + rows; ++row) {
+                for (const int pixel : std::span(plane + std::ptrdiff_t(row) * shape.width + firstColumn, columns)) {
+                    sum += pixel;
+                    squares += pixel * pixel;
+                }
+            }
+            const double mean = sum / (rows * columns);
+            *next++ = float(mean);
+            *next++ = float(std::log1p(std::max(0.0, squares / (rows * columns) - mean * mean)));
+        }
+    }
+    return corners;
+}
+
 void addShortcutWarning(ImportReport& report, const ImageFiles& files, const DecodedImages& images)
 {
     std::vector<ImageTraits> traits;
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
         const ImageMetadata& image = images.metadata[i];
-        traits.push_back({image.brightness, image.sharpness, image.height, image.width, files.files()[i].modifiedNs});
+        traits.push_back({image.brightness, image.sharpness, image.height, image.width, files.files()[i].modifiedNs,
+                          cornersOf(images, i)});
     }
     const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits);
     if (!shortcut) {
@@ -178,9 +214,10 @@ void addShortcutWarning(ImportReport& report, const ImageFiles& files, const Dec
     report.warnings.push_back({DataWarning::Kind::shortcut, isSerious, text});
 }
 
-/// Warns if at least a quarter of the used images are shrunk more than about fourfold.
+/// Notes whether at least a quarter of the used images are shrunk, and warns if that is more than about fourfold.
 void addShrinkingWarning(ImportReport& report, const DecodedImages& images, ImportFit fit)
 {
+    constexpr double kMinSpareFactor = 1.4;
     constexpr double kMinWarnedFactor = 4.5;  // The smallest factor that is printed as more than fourfold.
     std::vector<std::pair<double, std::size_t>> factors;
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
@@ -194,6 +231,7 @@ void addShrinkingWarning(ImportReport& report, const DecodedImages& images, Impo
     // The upper quartile notices one site with a finer camera, which the median would not, and ignores stray files.
     std::ranges::sort(factors);
     const auto [factor, typical] = factors[factors.size() * 3 / 4];
+    report.hasSpareDetail = factor >= kMinSpareFactor;
     if (factor < kMinWarnedFactor) {
         return;
     }
@@ -219,6 +257,11 @@ void addImageWarnings(ImportReport& report, const ImageFiles& files, const Decod
     }
     addShortcutWarning(report, files, images);
     addShrinkingWarning(report, images, options.fit);
+    if (report.hasSpareDetail && options.crop.isWhole()) {
+        if (std::optional<Question> question = proposeCrop(report, images)) {
+            report.questions.push_back(std::move(*question));
+        }
+    }
     if (!images.cacheWarning.text.empty()) {
         report.warnings.push_back({DataWarning::Kind::unusedData, false, images.cacheWarning});
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/import/shortcut_detection.h"
+#include "datasets/import/image_checks/shortcut_detection.h"
 
 #include "datasets/import/split.h"
 
@@ -25,8 +25,9 @@ constexpr double kShortcutLearningRate = 0.5;
 constexpr double kSharpnessLead = 0.03;  ///< In balanced accuracy.
 constexpr double kSiteLead = 0.1;  ///< What the result within the sites must gain to replace that over all of them.
 
-/// Number of features per image; the size trait uses two.
-constexpr std::size_t kTraitFeatureCount = 5;
+/// The features of an image before those of its corners; the size trait uses two.
+constexpr std::size_t kPlainFeatureCount = 5;
+constexpr std::size_t kTraitFeatureCount = kPlainFeatureCount + kCornerTraits;
 using TraitFeatures = std::array<double, kTraitFeatureCount>;
 
 /// A property of the images, which is described by one or more consecutive features.
@@ -58,8 +59,14 @@ constexpr std::array<Trait, 5> kTraits{{
     {GOSSIP_TEXT("Simple properties such as brightness and sharpness tell the classes apart: %1 % balanced accuracy, "
                  "where guessing gives %2 %. The model may learn the lighting and camera instead of the defect. Check "
                  "that all classes were captured under the same conditions"),
-     0, kTraitFeatureCount},
+     0, kPlainFeatureCount},
 }};
+
+constexpr Trait kCornerTrait{
+    GOSSIP_TEXT("The corners of the images alone tell good from defective: %1 % balanced accuracy, where guessing "
+                "gives %2 %. If they show only background, the model may learn that instead of the defect. Capture all "
+                "parts under the same conditions, or crop the images"),
+    kPlainFeatureCount, kCornerTraits};
 
 struct TraitExample {
     TraitFeatures features{};
@@ -73,8 +80,10 @@ TraitFeatures featuresOf(const ImageTraits& traits)
     constexpr std::int64_t kDay = std::int64_t{86400} * 1'000'000'000;
     // Use days rather than minutes, because copying folders one after another gives each class different minutes.
     const std::int64_t day = traits.modifiedNs / kDay;
-    return {traits.brightness, std::log(1e-6 + double(traits.sharpness)), std::log(1.0 + traits.height),
-            std::log(1.0 + traits.width), double(day)};
+    TraitFeatures features{traits.brightness, std::log(1e-6 + double(traits.sharpness)), std::log(1.0 + traits.height),
+                           std::log(1.0 + traits.width), double(day)};
+    std::ranges::copy(traits.corners, features.begin() + kPlainFeatureCount);
+    return features;
 }
 
 /// Draws a deterministic subset of the used samples and assigns each class's samples to the folds in turn.
@@ -275,16 +284,21 @@ void centerOnSites(std::vector<TraitExample>& examples, std::size_t classes)
     }
 }
 
+/// Returns the balanced accuracy that is beyond \p chance, and also closes half of the gap between that and 100 %.
+double leastTellingAccuracy(double chance, std::size_t examples)
+{
+    // Allow three standard deviations for chance, assuming classes of equal size.
+    const double chanceMargin = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples));
+    return chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
+}
+
 /// Returns nullopt unless all traits together predict the classes well. Otherwise, it names the best single trait that
 /// does so too, if there is one.
 std::optional<ShortcutFinding> findPredictiveTrait(std::vector<TraitExample> examples, std::size_t classes)
 {
     standardizeFeatures(examples);
     const double chance = 1.0 / double(classes);
-    // Allow three standard deviations for chance, assuming classes of equal size.
-    const double chanceMargin = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples.size()));
-    // The accuracy must be beyond chance, and must also close half of the gap between chance and 100 %.
-    const double threshold = chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
+    const double threshold = leastTellingAccuracy(chance, examples.size());
     const double together = crossValidate(examples, classes, kTraits.back());
     if (together < threshold) {
         return std::nullopt;
@@ -304,11 +318,28 @@ std::optional<ShortcutFinding> findPredictiveTrait(std::vector<TraitExample> exa
     return found;
 }
 
-}  // namespace
-
-std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
+/// Without a good class, the images are often textures, whose corners show the class as well as the rest does.
+std::optional<ShortcutFinding> findTellingCorners(const ImportReport& report, std::vector<TraitExample> examples)
 {
-    std::vector<TraitExample> examples = drawTraitExamples(report, traits);
+    constexpr double kChance = 0.5;
+    for (TraitExample& example : examples) {
+        example.label = report.classes[example.label].name == report.goodClass ? 0 : 1;
+    }
+    if (dropRareClasses(examples, 2) < 2) {
+        return std::nullopt;
+    }
+    centerOnSites(examples, 2);
+    standardizeFeatures(examples);
+    const double accuracy = crossValidate(examples, 2, kCornerTrait);
+    const auto good = std::size_t(std::ranges::count(examples, 0, &TraitExample::label));
+    if (accuracy < leastTellingAccuracy(kChance, 2 * std::min(good, examples.size() - good))) {
+        return std::nullopt;
+    }
+    return ShortcutFinding{kCornerTrait.text, accuracy, kChance};
+}
+
+std::optional<ShortcutFinding> findTellingTrait(const ImportReport& report, std::vector<TraitExample> examples)
+{
     const std::size_t classes = dropRareClasses(examples, report.classes.size());
     if (classes < 2 || classes > kMaxTraitClasses) {
         return std::nullopt;
@@ -323,6 +354,14 @@ std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::spa
         return withinSites;
     }
     return overall;
+}
+
+}  // namespace
+
+std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
+{
+    const std::vector<TraitExample> examples = drawTraitExamples(report, traits);
+    return findTellingTrait(report, examples).or_else([&] { return findTellingCorners(report, examples); });
 }
 
 }  // namespace gossip::datasets
