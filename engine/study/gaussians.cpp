@@ -108,7 +108,7 @@ std::vector<GoodImage> Gaussians::Site::goodImagesWithout(Groups heldOut) const
 Gaussians::Groups Gaussians::Site::heldOutFor(int fold, int group) const
 {
     const Groups both = groupsOfFold(fold) | groupsOfFold(group);
-    return goodImagesWithout(both).empty() ? groupsOfFold(fold) : both;
+    return (groupsWithGoodImages & ~both).none() ? groupsOfFold(fold) : both;
 }
 
 Gaussians::Gaussians(std::vector<std::vector<Image>> sites, std::size_t blocks)
@@ -123,6 +123,9 @@ Gaussians::Gaussians(std::vector<std::vector<Image>> sites, std::size_t blocks)
             }
         }
         m_sites[i].groups = dealIntoGroups(std::move(sites[i]));
+        for (std::size_t group = 0; group < kStudyFolds; ++group) {
+            m_sites[i].groupsWithGoodImages[group] = std::ranges::any_of(m_sites[i].groups[group], &Image::isGood);
+        }
     }
 }
 
@@ -180,7 +183,7 @@ bool Gaussians::setPooled(int fold, CovarianceSum pooled)
     if (pooled.images > 0 && !fitGaussian(*usual(m_sites.front(), groupsOfFold(fold), alwaysContinue), pooled)) {
         return false;
     }
-    m_pooled[fold] = std::move(pooled);
+    m_pooled[fold].set(std::move(pooled));
     return true;
 }
 
@@ -189,7 +192,7 @@ data::PatchGaussian Gaussians::gaussianWithout(Site& site, StudyArm arm, int fol
     const UsualPatches& own = *usual(site, heldOut, alwaysContinue);
     std::optional<data::PatchGaussian> gaussian;
     if (arm != StudyArm::local) {
-        CovarianceSum pooled = m_pooled.contains(fold) ? m_pooled.at(fold) : sum(fold);
+        CovarianceSum pooled = *m_pooled[fold].get([&] { return sum(fold); });
         const bool hasOtherTerm = site.hasGoodImages && heldOut != groupsOfFold(fold);
         if (hasOtherTerm && pooled.subtract(usual(site, groupsOfFold(fold), alwaysContinue)->covariance)) {
             pooled.add(own.covariance);

@@ -67,6 +67,7 @@ private:
             }
             return m_value ? &*m_value : nullptr;
         }
+        void set(Value value) { m_value = std::move(value); }
 
     private:
         Mutex m_mutex;
@@ -88,6 +89,7 @@ private:
 
     struct Site {
         std::array<std::vector<Image>, kStudyFolds> groups;
+        Groups groupsWithGoodImages;
         /// A site with hardly any good images takes all its images as good, since most patches of a defective one are.
         /// It then has no threshold, and does not contribute to the pooled covariance.
         bool hasGoodImages = false;
@@ -111,7 +113,7 @@ private:
 
     mutable std::vector<Site> m_sites;
     std::size_t m_blocks;
-    std::map<int, CovarianceSum> m_pooled;
+    mutable std::array<Cached<CovarianceSum>, kAllData + 1> m_pooled;  ///< By fold.
 };
 
 }  // namespace gossip::study

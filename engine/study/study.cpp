@@ -78,9 +78,14 @@ double StudyData::goodSamples(std::size_t site) const
     return goodClass ? sites[site].testSamples[std::size_t(*goodClass)] : 0.0;
 }
 
+double StudyData::defectsAmong(const std::vector<std::uint32_t>& counts) const
+{
+    return std::accumulate(counts.begin(), counts.end(), 0.0) - (goodClass ? counts[std::size_t(*goodClass)] : 0);
+}
+
 double StudyData::defects(std::size_t site) const
 {
-    return std::accumulate(sites[site].testSamples.begin(), sites[site].testSamples.end(), 0.0) - goodSamples(site);
+    return defectsAmong(sites[site].testSamples);
 }
 
 bool StudyData::hasThreshold(std::size_t site) const
@@ -97,6 +102,17 @@ double StudyData::scoredDefects() const
     for (std::size_t site = 0; site < sites.size(); ++site) {
         if (hasThreshold(site)) {
             sum += defects(site);
+        }
+    }
+    return sum;
+}
+
+double StudyData::scoredDefectiveParts() const
+{
+    double sum = 0.0;
+    for (std::size_t site = 0; site < sites.size(); ++site) {
+        if (hasThreshold(site)) {
+            sum += defectsAmong(sites[site].testParts);
         }
     }
     return sum;

@@ -76,11 +76,15 @@ struct StudyData {
     [[nodiscard]] bool isConsistent() const;  ///< The other members require that it is.
     [[nodiscard]] bool isOnSeveralNodes() const { return ownSite.has_value(); }
     [[nodiscard]] bool isOnThisNode(std::size_t site) const { return !ownSite || *ownSite == int(site); }
+    /// Returns the sum of \p counts, which are by class, without that of the good class.
+    [[nodiscard]] double defectsAmong(const std::vector<std::uint32_t>& counts) const;
     [[nodiscard]] double goodSamples(std::size_t site) const;
     [[nodiscard]] double defects(std::size_t site) const;     ///< Without a good class: all test samples.
     [[nodiscard]] bool hasThreshold(std::size_t site) const;  ///< That takes five good parts, or no good class.
     [[nodiscard]] bool isScored(std::size_t site) const { return hasThreshold(site) && defects(site) > 0; }
     [[nodiscard]] double scoredDefects() const;  ///< Over all sites. If there are none, the misses are unknown.
+    /// Returns scoredDefects() without those that share a part or lot with another one.
+    [[nodiscard]] double scoredDefectiveParts() const;
     /// Returns the kinds of which \p site has fewer than five parts, while another site can test five.
     [[nodiscard]] std::vector<std::uint16_t> lackedKinds(std::size_t site) const;
     [[nodiscard]] bool lacksConsent() const;  ///< True if a site lacks a kind, and that may not be tested.

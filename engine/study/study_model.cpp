@@ -79,18 +79,7 @@ ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& mod
 ConfidenceInterval expectedMisses(const Study& study, const StudyModel& model)
 {
     return wilsonInterval(curveOfModel(study, model).curve[model.point].error,
-                          testedDefectiveParts(study.data, model.site));
-}
-
-double testedDefectiveParts(const StudyData& data, std::size_t site)
-{
-    double parts = 0.0;
-    for (std::size_t kind = 0; kind < data.classes.size(); ++kind) {
-        if (int(kind) != data.goodClass) {
-            parts += data.sites[site].testParts[kind];
-        }
-    }
-    return parts;
+                          study.data.defectsAmong(study.data.sites[model.site].testParts));
 }
 
 Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model)

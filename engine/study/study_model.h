@@ -30,8 +30,6 @@ ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& mod
 /// Returns the range of the miss rate at the model's site, which must have tested defects.
 ConfidenceInterval expectedMisses(const Study& study, const StudyModel& model);
 
-/// Returns the number of defects that \p site has tested, without those that share a part or lot with another one.
-double testedDefectiveParts(const StudyData& data, std::size_t site);
 /// Reads the model with its backbone. A shared model without a Gaussian also carries the settings of the other
 /// sites. Blocks.
 Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model);

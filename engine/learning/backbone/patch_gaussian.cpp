@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/backbone/patch_gaussian.h"
 
+#include "engine/learning/backbone/block_matrix.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/nn/net.h"
 #include "engine/learning/nn/onednn.h"
@@ -44,8 +45,6 @@ void forEachBand(std::size_t features, std::size_t width, const auto& visit)
         }
     }
 }
-
-using BlockMatrix = Eigen::Matrix<float, Eigen::Dynamic, Eigen::Dynamic, Eigen::RowMajor>;
 
 bool haveSameSize(const CovarianceSum& first, const CovarianceSum& second)
 {

@@ -2,10 +2,9 @@
 #include "engine/learning/backbone/prototypes.h"
 
 #include "engine/core/philox.h"
+#include "engine/learning/backbone/block_matrix.h"
 #include "engine/learning/nn/net.h"
 #include "engine/learning/nn/onednn.h"
-
-#include <Eigen/Core>
 
 #include <algorithm>
 #include <cmath>
@@ -15,13 +14,11 @@ namespace gossip {
 
 namespace {
 
-using PatchRows = Eigen::Matrix<float, Eigen::Dynamic, Eigen::Dynamic, Eigen::RowMajor>;
-
 /// Returns the row of \p means that is nearest to each of \p patches.
-std::vector<int> nearestMeans(const PatchRows& patches, const PatchRows& means)
+std::vector<int> nearestMeans(const BlockMatrix& patches, const BlockMatrix& means)
 {
     // The nearest mean m has the highest m · x − ‖m‖²/2. With one row per mean, the search over them is vectorized.
-    PatchRows products(means.rows(), patches.rows());
+    BlockMatrix products(means.rows(), patches.rows());
     dnnl::sgemm('N', 'T', means.rows(), patches.rows(), means.cols(), 1.0F, means.data(), means.cols(), patches.data(),
                 patches.cols(), 0.0F, products.data(), products.cols());
     std::vector<float> highest(std::size_t(patches.rows()), -HUGE_VALF);
@@ -42,9 +39,9 @@ std::vector<int> nearestMeans(const PatchRows& patches, const PatchRows& means)
 class RunningMeans {
 public:
     /// \param seeds  Each is replaced by the first patch that joins its cluster.
-    explicit RunningMeans(PatchRows seeds) : m_means(std::move(seeds)), m_counts(std::size_t(m_means.rows())) {}
+    explicit RunningMeans(BlockMatrix seeds) : m_means(std::move(seeds)), m_counts(std::size_t(m_means.rows())) {}
 
-    void add(const PatchRows& patches)
+    void add(const BlockMatrix& patches)
     {
         const std::vector<int> nearest = nearestMeans(patches, m_means);
         for (Eigen::Index patch = 0; patch < patches.rows(); ++patch) {
@@ -87,7 +84,7 @@ private:
         float second = 0.0F;
     };
 
-    PatchRows m_means;
+    BlockMatrix m_means;
     std::vector<Counts> m_counts;
 };
 
@@ -115,7 +112,7 @@ std::optional<Clusters> clusterPatches(std::span<const GoodImage> images, std::s
         return Clusters();
     }
     RandomStream random(0, RandomPurpose::prototypes, 0);
-    PatchRows seeds(count, width);
+    BlockMatrix seeds(count, width);
     for (std::size_t seed = 0; seed < count; ++seed) {
         const GoodImage& image = images[seed * images.size() / count];
         seeds.row(Eigen::Index(seed)) = blockOf(image).row(random.below(std::uint32_t(patches)));

@@ -2,6 +2,7 @@
 #include "engine/report/study/study_page.h"
 
 #include "engine/core/text/format.h"
+#include "engine/report/study/study_advice.h"
 #include "engine/report/study/study_sentences.h"
 #include "engine/study/study_folder.h"
 #include "engine/study/study_headline.h"

@@ -18,8 +18,6 @@ LocalizedText aboutUnseenKinds(const Study& study, const LocalizedText& text);
 LocalizedText studyWarning(const Study& study);
 /// Gives the verdict, the false alarms to expect on new parts, and the effect of the user's corrections.
 LocalizedText studyExplanation(const Study& study);
-/// Advises the user what to do next.
-LocalizedText studyNextStep(const Study& study);
 /// Lists the misses of the kinds that are missed most often.
 StudyPage::Topic missesByKindTopic(const Study& study);
 /// Says how the numbers were obtained, and what they assume.
