@@ -25,8 +25,7 @@ std::string studyChartsText(const StudyPage& page)
     for (const StudyPage::Chart& chart : page.charts) {
         TableRow& line = lines.emplace_back(1, chart.title.str());
         for (const StudyPage::Bar& bar : chart.bars) {
-            line.push_back(bar.text.str() + " (" + formatFixed(100.0 * bar.value.interval->low, 0) + "–" +
-                           formatFixed(100.0 * bar.value.interval->high, 0) + ")");
+            line.push_back(bar.textWithInterval().str());
         }
     }
     return tableText(lines) + "\n" + captions + "\n";

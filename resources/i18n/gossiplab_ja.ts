@@ -4973,8 +4973,8 @@
         <translation>%1のラベルは、他の拠点と食い違っています。</translation>
     </message>
     <message>
-        <source>Check and correct the data, and repeat the study.</source>
-        <translation>データを確認・修正してから、もう一度評価してください。</translation>
+        <source>Open the data, answer the question, and repeat the study.</source>
+        <translation>データを開いて質問に答えてから、もう一度評価してください。</translation>
     </message>
     <message>
         <source>This report is abridged. The study’s workbook lists every site and warning.</source>
@@ -9220,7 +9220,7 @@
     </message>
     <message>
         <source>No part is named, so images that look different count as different parts.</source>
-        <translation>製品の指定がないため、見た目が異なる画像は別々の製品として扱います。</translation>
+        <translation>個体の指定がないため、見た目が異なる画像は別々の個体として扱います。</translation>
     </message>
     <message>
         <source>A gain counts only if its whole range lies above 0, and the range ends at 5 points or more.</source>

@@ -15,7 +15,7 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
 {
     const double size = style.textSize;
     double left = rect.left();
-    const double valueWidth = 3.0 * size;  // Every percentage fits, so that charts of rates get the same scale.
+    const double valueWidth = 8.0 * size;  // Every label fits, so that charts of rates get the same scale.
     for (const StudyPage::Bar& bar : chart.bars) {
         left = std::max(left, rect.left() + reportTextWidth(style.text(bar.label), size, true) + size);
     }
@@ -40,7 +40,8 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
                         isPale ? 0.5 : 1.0);
         const auto [low, high] = bar.value.interval.value_or(ConfidenceInterval{bar.value.mean, bar.value.mean});
         canvas.drawPolyline({{xOf(low), y}, {xOf(high), y}}, {.color = ink, .width = 0.1 * size, .opacity = 0.7});
-        canvas.drawText({xOf(std::max(high, bar.value.mean)) + 0.6 * size, baseline}, style.text(bar.text),
+        canvas.drawText({xOf(std::max(high, bar.value.mean)) + 0.6 * size, baseline},
+                        style.text(bar.textWithInterval()),
                         {.size = size, .color = isMain ? primary : ink, .isBold = true});
     }
     painter.restore();

@@ -198,7 +198,7 @@ bool hasNotableError(const Study& study)
 LocalizedText studyNextStep(const Study& study)
 {
     if (study.verdict == StudyVerdict::checkData) {
-        return fixedSentence(GOSSIP_TEXT("Check and correct the data, and repeat the study."));
+        return fixedSentence(GOSSIP_TEXT("Open the data, answer the question, and repeat the study."));
     }
     if (study.verdict == StudyVerdict::missesUnknown) {
         return fixedSentence(

@@ -219,6 +219,12 @@ const char* titleOfFoundImages(const Study& study)
 
 }  // namespace
 
+LocalizedText StudyPage::Bar::textWithInterval() const
+{
+    const auto [low, high] = *value.interval;
+    return {"%1 (%2–%3)", {text, formatFixed(100.0 * low, 0), formatFixed(100.0 * high, 0)}};
+}
+
 LocalizedText roundedAmount(double amount, const std::string& currency)
 {
     // More than two significant digits would pretend to a precision that an estimate lacks.

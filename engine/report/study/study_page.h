@@ -15,6 +15,9 @@ struct StudyPage {
         LocalizedText label;  ///< Such as "Together".
         LocalizedText text;   ///< The rounded value, such as "7 %".
         Estimate value;
+
+        /// Returns the text with the interval, such as "7 % (3–16)".
+        [[nodiscard]] LocalizedText textWithInterval() const;
     };
     struct Chart {
         LocalizedText title;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/model_screen.h"
 
+#include "engine/report/study/study_sentences.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/prices/price_dialog.h"
 #include "ui/common/step_layout.h"
@@ -20,6 +22,7 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
     : QWidget(parent),
       m_session(session),
       m_choice(choice),
+      m_warning(makePlainLabel({}, "warning")),
       m_headline(makePlainLabel({})),
       m_explanation(makePlainLabel({}, "muted")),
       m_picker(new QComboBox),
@@ -42,6 +45,7 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
     m_progress->setRange(0, 0);
     m_picker->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     const StepLayout parts = layOutStep(this);
+    parts.body->addWidget(m_warning);
     parts.body->addWidget(m_headline);
     parts.body->addWidget(m_explanation);
     parts.body->addWidget(m_picker, 0, Qt::AlignLeft);
@@ -89,6 +93,7 @@ QString ModelScreen::modelName(const StudyModel& model) const
 void ModelScreen::refresh()
 {
     const std::optional<StudyModel> model = m_choice.model();
+    showTextOrHide(m_warning, model ? engineText(report::studyWarning(*m_session.study())) : QString());
     m_headline->setFont(uiFont(26, true));
     m_headline->setText(model ? modelName(*model) : QString());
     m_explanation->setFont(uiFont(15));

@@ -38,6 +38,7 @@ private:
 
     StudySession& m_session;
     ModelChoice& m_choice;
+    QLabel* m_warning;
     QLabel* m_headline;
     QLabel* m_explanation;
     QComboBox* m_picker;

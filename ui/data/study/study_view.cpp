@@ -79,7 +79,7 @@ QString studyBarsText(const StudyPage::Chart& chart)
 {
     QStringList bars;
     for (const StudyPage::Bar& bar : chart.bars) {
-        bars << StudyView::tr("%1: %2").arg(engineText(bar.label), engineText(bar.text));
+        bars << StudyView::tr("%1: %2").arg(engineText(bar.label), engineText(bar.textWithInterval()));
     }
     return bars.join(StudyView::tr(" · "));
 }
