@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <ranges>
 #include <span>
 #include <string>
 #include <utility>
@@ -23,9 +24,11 @@ namespace {
 
 /// A run of digits in the text, with the points and commas between them.
 struct PingNumber {
-    double value = 0.0;  ///< NaN if it is no number, such as an address.
-    char before = ' ';   ///< The byte right before it.
-    char after = ' ';    ///< The first byte after it that is no space.
+    double value = 0.0;              ///< NaN if it is no number, such as an address.
+    char before = ' ';               ///< The byte right before it.
+    char after = ' ';                ///< The first byte after it that is no space.
+    bool followsEqualsSign = false;  ///< Spaces may lie between them.
+    std::size_t end = 0;             ///< The offset of the byte after it.
 };
 
 bool isDigitAt(std::string_view text, std::size_t index)
@@ -54,9 +57,12 @@ std::vector<PingNumber> numbersIn(std::string_view text)
         }
         if (end > first) {
             const std::size_t next = text.find_first_not_of(' ', end);
-            numbers.push_back({.value = valueOfDigits(std::string(text.substr(first, end - first))),
-                               .before = first > 0 ? text[first - 1] : ' ',
-                               .after = next == std::string_view::npos ? ' ' : text[next]});
+            numbers.push_back(
+                {.value = valueOfDigits(std::string(text.substr(first, end - first))),
+                 .before = first > 0 ? text[first - 1] : ' ',
+                 .after = next == std::string_view::npos ? ' ' : text[next],
+                 .followsEqualsSign = text.substr(0, first).ends_with('=') || text.substr(0, first).ends_with("= "),
+                 .end = end});
             first = end;
         }
     }
@@ -77,7 +83,9 @@ std::optional<double> averageOf(std::span<const PingNumber, 3> three)
         return three[1].value;
     }
     const bool hasSameUnits = hasUnit(three[0]) && three[1].after == three[0].after && three[2].after == three[0].after;
-    if (hasSameUnits && isBetween(three[2], three[0], three[1])) {
+    // A line of tracert has three times too, but they have no names.
+    if (hasSameUnits && std::ranges::all_of(three, &PingNumber::followsEqualsSign) &&
+        isBetween(three[2], three[0], three[1])) {
         return three[2].value;
     }
     return std::nullopt;
@@ -155,6 +163,23 @@ struct PingTrace {
     }
 };
 
+/// Counts the lines such as "Reply from 192.0.2.1: Destination host unreachable.", which Windows takes for answers.
+/// They have no number but an address, and go on after the colon that follows it.
+int countErrorsFromRouters(std::string_view text)
+{
+    int count = 0;
+    for (const auto piece : std::views::split(text, '\n')) {
+        const std::string_view line(piece);
+        const std::vector<PingNumber> numbers = numbersIn(line);
+        if (numbers.size() == 1 && std::isnan(numbers.front().value)) {
+            const std::size_t colon = line.find(':', numbers.front().end);
+            count += int(colon != std::string_view::npos &&
+                         line.find_first_not_of(" \r", colon + 1) != std::string_view::npos);
+        }
+    }
+    return count;
+}
+
 /// Returns the trace of the last output in \p text that has its statistics.
 PingTrace traceOf(std::string_view text)
 {
@@ -216,20 +241,55 @@ std::optional<PingSummary::Dropouts> dropoutsOf(PingTrace trace, const PingSumma
     return std::nullopt;
 }
 
-}  // namespace
+/// Returns the counts if the number with the index \p last is the percentage that ends them.
+std::optional<PingSummary::Counts> countsEndingAt(std::span<const PingNumber> numbers, std::size_t last)
+{
+    const bool isPercentage = numbers[last].after == '%' || numbers[last].before == '%';
+    return isPercentage ? countsBefore(numbers.first(last + 1)) : std::nullopt;
+}
 
-Result<PingSummary> readPingOutput(std::string_view text)
+/// Cuts \p text after the statistics of each output. What follows the last one stays with it.
+std::vector<std::string_view> splitIntoOutputs(std::string_view text)
+{
+    constexpr std::size_t kMaxNumbersAfterCounts = 4;  // Linux has the total time before the three times.
+    const std::vector<PingNumber> all = numbersIn(text);
+    std::vector<std::string_view> outputs;
+    std::size_t start = 0;
+    std::size_t end = 0;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (!countsEndingAt(all, i)) {
+            continue;
+        }
+        if (end > start && end < all[i].end) {
+            outputs.push_back(text.substr(start, end - start));
+            start = end;
+        }
+        // The percent sign and the unit must stay with their numbers.
+        end = all[i].end + 2;
+        for (std::size_t last = i + 3; last < std::min(all.size(), i + 1 + kMaxNumbersAfterCounts); ++last) {
+            if (averageOf(std::span(all).subspan(last - 2).first<3>())) {
+                end = all[last].end + 2;
+                break;
+            }
+        }
+    }
+    outputs.push_back(text.substr(start));
+    return outputs;
+}
+
+Result<PingSummary> readOneOutput(std::string_view text)
 {
     const std::vector<PingNumber> all = numbersIn(text);
     std::span<const PingNumber> afterCounts = all;
     PingSummary summary;
-    // If the text holds several outputs, the last one counts.
     for (std::size_t i = 0; i < all.size(); ++i) {
-        const bool isPercentage = all[i].after == '%' || all[i].before == '%';
-        if (const auto counts = isPercentage ? countsBefore(std::span(all).first(i + 1)) : std::nullopt) {
+        if (const auto counts = countsEndingAt(all, i)) {
             summary.counts = counts;
             afterCounts = std::span(all).subspan(i + 1);
         }
+    }
+    if (summary.counts) {
+        summary.counts->lost = std::min(summary.counts->sent, summary.counts->lost + countErrorsFromRouters(text));
     }
     if (summary.counts && summary.counts->lost == summary.counts->sent) {
         return error(GOSSIP_TEXT("None of the %1 pings was answered. Check the address, and that the firewall lets "
@@ -250,6 +310,15 @@ Result<PingSummary> readPingOutput(std::string_view text)
     }
     return error(GOSSIP_TEXT("This is not the end of ping’s output. Copy its last lines, with the packets sent and "
                              "received and the minimum, average and maximum time."));
+}
+
+}  // namespace
+
+Result<PingSummary> readPingOutput(std::string_view text)
+{
+    const auto outputs = splitIntoOutputs(text) | std::views::transform(readOneOutput) | std::ranges::to<std::vector>();
+    const auto slowness = [](const Result<PingSummary>& output) { return output ? output->roundTripMs : -1.0; };
+    return std::ranges::max(outputs | std::views::reverse, {}, slowness);  // Of equally slow ones, the last counts.
 }
 
 }  // namespace gossip

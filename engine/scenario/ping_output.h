@@ -28,8 +28,8 @@ struct PingSummary {
 };
 
 /// Reads the output of `ping` on Windows, Linux or macOS. It goes by the numbers and not by the words, so any language
-/// will do, and so will a text whose line breaks were lost. The error says what it needs. Thread-safe.
-/// \param text  UTF-8 of any length, which need not be trusted.
+/// will do, and so will a text whose line breaks were lost. Of several outputs, it takes the one with the longest round
+/// trip. The error says what it needs. Thread-safe. \param text  UTF-8 of any length, which need not be trusted.
 Result<PingSummary> readPingOutput(std::string_view text);
 
 }  // namespace gossip

@@ -144,6 +144,33 @@ private Q_SLOTS:
         }
     }
 
+    void theSlowestOfSeveralPingsCounts()
+    {
+        const std::string fast = pingOutput("....", true);
+        const std::string slow =
+            "Sent = 50, Received = 49, Lost = 1 (2% loss),\nMinimum = 180ms, Maximum = 185ms, Average = 182ms\n";
+        const std::string silent = "20 packets transmitted, 0 received, 100% packet loss\n";
+        for (const std::string& text :
+             {slow + fast, fast + slow, silent + slow + pingOutput("....", false), slow + silent}) {
+            const Result<PingSummary> ping = readPingOutput(text);
+            QCOMPARE(ping->roundTripMs, 182.0);
+            QCOMPARE(ping->counts->sent, 50);
+            QCOMPARE(ping->counts->lost, 1);
+        }
+    }
+
+    void anErrorFromARouterIsNoAnswer()
+    {
+        const std::string top = "C:\\Users\\a>ping 10.0.0.4\r\nPinging 10.0.0.4 with 32 bytes of data:\r\n";
+        const std::string answer = "Reply from 10.0.0.4: bytes=32 time=24ms TTL=57\r\n";
+        const std::string refusal = "10.0.0.1 からの応答: 宛先ホストに到達できません。\r\n";
+        const std::string counts =
+            "\r\nPing statistics for 10.0.0.4:\r\nSent = 3, Received = 3, Lost = 0 (0% loss),\r\n";
+        const std::string times = "Minimum = 24ms, Maximum = 24ms, Average = 24ms";
+        QCOMPARE(readPingOutput(top + answer + refusal + answer + counts + times)->counts->lost, 1);
+        QVERIFY(readPingOutput(top + refusal + refusal + refusal + counts).error().str().starts_with("None of the 3"));
+    }
+
     void longRunsOfUnansweredPingsAreDropouts()
     {
         const std::string calm(45, '.');
@@ -194,10 +221,12 @@ private Q_SLOTS:
 
     void otherTextsAreRefused()
     {
-        for (const char* text : {"", "%", "1/", "[  5]   0.00-10.00  sec   112 MBytes  94.1 Mbits/sec",
-                                 "Reply from 10.0.0.4: bytes=32 time=120ms TTL=57",
-                                 "2027/01/04 Sent = 4, Received = 4, Lost = 0 (0% loss)", "01/04/2027 12:00",
-                                 "64 bytes: time=21 ms\n64 bytes: time=35 ms\n64 bytes: time=24 ms"}) {
+        for (const char* text :
+             {"", "%", "1/", "[  5]   0.00-10.00  sec   112 MBytes  94.1 Mbits/sec",
+              "Reply from 10.0.0.4: bytes=32 time=120ms TTL=57",
+              "2027/01/04 Sent = 4, Received = 4, Lost = 0 (0% loss)", "01/04/2027 12:00",
+              "  1    <1 ms    <1 ms    <1 ms  192.0.2.1\r\n  2   181 ms   183 ms   182 ms  192.0.2.7",
+              "64 bytes: time=21 ms\n64 bytes: time=35 ms\n64 bytes: time=24 ms"}) {
             const Result<PingSummary> ping = readPingOutput(text);
             QVERIFY2(!ping, text);
             QVERIFY2(ping.error().str().starts_with("This is not the end"), text);
