@@ -11,6 +11,8 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <ranges>
+#include <regex>
 #include <set>
 
 namespace gossip::datasets {
@@ -22,7 +24,7 @@ constexpr std::size_t kMaxOpenedFiles = 20;
 
 struct Student {
     std::string name;
-    std::string number = {};  ///< Moodle's, which tells namesakes apart.
+    std::string number = {};  ///< The learning platform's, which tells namesakes apart.
 
     bool operator<(const Student& other) const { return std::tie(name, number) < std::tie(other.name, other.number); }
 };
@@ -75,6 +77,33 @@ bool hasMoodleNames(const HandedInFiles& files)
     return std::ranges::any_of(files, [](const HandedInFile& file) { return moodleStudentOf(file).has_value(); });
 }
 
+/// Reads a name such as "byronada_LATE_101_9001_rule.lua", which has the numbers of the student and of the file.
+std::optional<Student> studentInCanvasName(std::string_view entry)
+{
+    static const std::regex kName(R"(([^_]{1,100})_(?:LATE_|late_)?(\d{3,20})_\d{3,20}_)");
+    std::match_results<std::string_view::const_iterator> match;
+    if (!std::regex_search(entry.begin(), entry.end(), match, kName, std::regex_constants::match_continuous)) {
+        return std::nullopt;
+    }
+    return Student{match[1], match[2]};
+}
+
+/// A name such as "HW8_ada_attempt_2027-01-04-10-00-00_rule.lua".
+struct BlackboardName {
+    std::string owner;  ///< The assignment and the user. Either may have underscores.
+    std::string time;   ///< Later ones are greater.
+};
+
+std::optional<BlackboardName> blackboardNameOf(const HandedInFile& file)
+{
+    static const std::regex kName(R"((.{1,200}?)_attempt_(\d{4}(?:-\d\d){5}))");
+    std::smatch match;
+    if (isInFolder(file) || !std::regex_search(file.path, match, kName, std::regex_constants::match_continuous)) {
+        return std::nullopt;
+    }
+    return BlackboardName{match[1], match[2]};
+}
+
 /// Returns nullopt for a loose file that cannot be homework, such as the task sheet.
 std::optional<Student> studentOf(const HandedInFile& file)
 {
@@ -83,6 +112,12 @@ std::optional<Student> studentOf(const HandedInFile& file)
     }
     if (isInFolder(file)) {
         return Student{std::string(topEntryOf(file))};
+    }
+    if (const std::optional<BlackboardName> name = blackboardNameOf(file)) {
+        return Student{name->owner.substr(name->owner.rfind('_') + 1), name->owner};
+    }
+    if (std::optional<Student> named = studentInCanvasName(file.path)) {
+        return named;
     }
     if (mayHoldRule(file) || isZipName(file.path)) {
         return Student{std::string(stemOf(file.path))};
@@ -142,6 +177,72 @@ HandedInFiles withoutWrappingFolders(const HandedInFiles& files)
         }
     }
     return countStudents(inner) > 1 ? inner : files;
+}
+
+/// Returns the folders that hold several students, such as a section of the class or those who were late. A student's
+/// own folder may have several rules too, so the rest of the class must suggest it, and the names in it must be unique.
+std::set<std::string> findFoldersOfStudents(const HandedInFiles& files)
+{
+    std::map<std::string, std::set<std::string>> holdersOfRules;  // By the entry at the top; empty for a loose file.
+    std::set<std::string> withRuleOfTheirOwn;
+    for (const HandedInFile& file : files) {
+        if (const auto path = pathComponents(file.path); mayHoldRule(file) || isZipName(file.path)) {
+            std::set<std::string>& holders = holdersOfRules[std::string(path[0])];
+            if (path.size() > 1) {
+                holders.emplace(stemOf(path[1]));
+            }
+            if (path.size() == 2) {
+                withRuleOfTheirOwn.emplace(path[0]);
+            }
+        }
+    }
+    std::multiset<std::string> allNames;
+    for (const std::set<std::string>& holders : std::views::values(holdersOfRules)) {
+        allNames.insert(holders.begin(), holders.end());
+    }
+    const auto hasSeveralNames = [&allNames](const std::set<std::string>& holders) {
+        return holders.size() > 1 &&
+               std::ranges::all_of(holders, [&](const auto& name) { return allNames.count(name) == 1; });
+    };
+    const auto looseFiles = std::ranges::count(std::views::values(holdersOfRules), std::set<std::string>());
+    const bool areFilesStudents =
+        2 * looseFiles > std::ssize(holdersOfRules) ||
+        (holdersOfRules.size() > 1 && std::ranges::all_of(std::views::values(holdersOfRules), hasSeveralNames));
+    std::set<std::string> folders;
+    for (const auto& [top, holders] : holdersOfRules) {
+        if (hasSeveralNames(holders) && (areFilesStudents || !withRuleOfTheirOwn.contains(top))) {
+            folders.insert(top);
+        }
+    }
+    return folders;
+}
+
+/// A student in one of the \p groups is named like "Section A/ada".
+std::optional<Student> studentInGroupsOf(HandedInFile file, const std::set<std::string>& groups)
+{
+    const std::string top(topEntryOf(file));
+    if (!groups.contains(top) || moodleStudentOf(file)) {
+        return studentOf(file);
+    }
+    file.path.erase(0, top.size() + 1);
+    std::optional<Student> student = file.path.empty() ? std::nullopt : studentOf(file);
+    if (student) {
+        student->name.insert(0, top + '/');
+    }
+    return student;
+}
+
+/// Moves the files of all but the last attempt, which Blackboard also delivers, to \p passedOver.
+void passOverEarlierAttempts(HandedInFiles& files, std::vector<std::string>& passedOver)
+{
+    const auto timeOf = [](const HandedInFile& file) { return blackboardNameOf(file).value_or({}).time; };
+    const std::string last = std::ranges::max(files | std::views::transform(timeOf));
+    std::erase_if(files, [&](const HandedInFile& file) {
+        if (timeOf(file) < last) {
+            passedOver.push_back(file.path);
+        }
+        return timeOf(file) < last;
+    });
 }
 
 Result<HandedInFiles> listClass(const std::vector<std::string>& paths, const std::string& ignored)
@@ -257,18 +358,20 @@ Result<Homework> readHomework(const std::vector<std::string>& paths, const std::
     Homework homework;
     std::map<Student, HandedInFiles> filesByStudent;
     std::map<std::string, std::set<std::string>> numbersByName;
+    const std::set<std::string> groups = findFoldersOfStudents(files);
     for (const HandedInFile& file : files) {
-        if (const std::optional<Student> student = studentOf(file)) {
+        if (const std::optional<Student> student = studentInGroupsOf(file, groups)) {
             filesByStudent[*student].push_back(file);
             numbersByName[student->name].insert(student->number);
-        } else {
+        } else if (!file.isFolder) {
             homework.passedOver.push_back(file.path);
         }
     }
     if (filesByStudent.empty()) {
         return error(GOSSIP_TEXT("No homework was found. Each student needs a folder, a zip file or a .lua file."));
     }
-    for (const auto& [student, own] : filesByStudent) {
+    for (auto& [student, own] : filesByStudent) {
+        passOverEarlierAttempts(own, homework.passedOver);
         RuleSearch search(homework.passedOver);
         for (const HandedInFile& file : own) {
             search.add(file);

@@ -24,7 +24,9 @@ struct Homework {
 /// Reads the untrusted homework of a class, and blocks meanwhile. A single folder or zip file holds the whole class.
 /// Otherwise each of \p paths belongs to one student.
 /// - A student has a folder, a zip file, or a .lua or .json file, and is named after it.
-/// - Moodle's names, such as "Ada Byron_17_assignsubmission_file", give the student of any file or folder.
+/// - Moodle's names, such as "Ada Byron_17_assignsubmission_file", give the student of any file or folder. So do
+///   those of Canvas and Blackboard, and of the latter only the last attempt counts.
+/// - A folder of several students, such as a section of the class, gives each a row.
 /// - A zip file within a student's zip file is passed over.
 ///
 /// Fails if a path is missing or cannot be listed, or if there is no student. No student's file makes it fail.

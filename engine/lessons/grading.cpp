@@ -22,7 +22,7 @@ Result<Summary> runSubmission(Scenario scenario, const std::string& rule, const 
                               const std::stop_token& stop)
 {
     scenario.protocol.script = rule;
-    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, data, {}));
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, data, {.folder = {}, .threads = 1}));
     const std::stop_callback onStop(stop, [&run] { run->requestStop(); });
     const Summary& summary = run->wait();
     if (summary.outcome != RunState::finished) {

@@ -8,6 +8,7 @@
 #include "cli/status_line.h"
 #include "datasets/homework/homework.h"
 #include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/process.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
@@ -20,8 +21,11 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 #include <memory>
+#include <ranges>
+#include <thread>
 
 namespace gossip::cli {
 
@@ -74,11 +78,35 @@ std::string gradeCellText(const std::string& text)
     return truncateForDisplay(text.substr(0, validUtf8Length(text)), kMaxCellLength);
 }
 
-GradedSubmission gradeSubmission(const LessonStep& exercise, const datasets::Submission& submission,
-                                 const DatasetPtr& data, const TextTranslator& translate)
+/// Grades on all cores. A run waits for TBB's threads, so the graders are threads of their own.
+std::vector<Grade> gradeAll(const LessonStep& exercise, const std::vector<datasets::Submission>& submissions,
+                            const DatasetPtr& data, bool quiet)
 {
-    const Result<std::string>& rule = submission.rule;
-    const Grade grade = rule ? gradeRule(exercise, *rule, data) : Grade{.shortfalls = {rule.error().message}};
+    std::vector<Grade> grades(submissions.size());
+    StatusLine status(quiet);
+    std::atomic<std::size_t> next = 0;
+    const auto gradeRest = [&](bool showsProgress) {
+        for (std::size_t i = next++; i < grades.size(); i = next++) {
+            if (showsProgress) {
+                status.show("Grading " + std::to_string(i + 1) + " of " + std::to_string(grades.size()));
+            }
+            const Result<std::string>& rule = submissions[i].rule;
+            grades[i] = rule ? gradeRule(exercise, *rule, data) : Grade{.shortfalls = {rule.error().message}};
+        }
+    };
+    std::vector<std::jthread> helpers;
+    for (int thread = 1; thread < threadBudget(); ++thread) {
+        helpers.emplace_back(gradeRest, /*showsProgress=*/false);
+    }
+    gradeRest(/*showsProgress=*/true);
+    helpers.clear();
+    status.clear();
+    return grades;
+}
+
+GradedSubmission describeGrade(const datasets::Submission& submission, const Grade& grade,
+                               const TextTranslator& translate)
+{
     std::string reason;
     for (const LocalizedText& shortfall : grade.shortfalls) {
         reason += reason.empty() ? "" : " ";
@@ -148,14 +176,11 @@ Result<int> gradeSubmissions(const GradeArguments& arguments)
     GOSSIP_TRY_ASSIGN(const TextTranslator translate, exportTranslator(arguments.language));
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, loadData(exercise.scenario(), arguments.quiet));
 
-    StatusLine status(arguments.quiet);
+    const std::vector<Grade> grades = gradeAll(exercise, homework.submissions, data, arguments.quiet);
     std::vector<GradedSubmission> graded;
-    for (const datasets::Submission& submission : homework.submissions) {
-        status.show("Grading " + std::to_string(graded.size() + 1) + " of " +
-                    std::to_string(homework.submissions.size()));
-        graded.push_back(gradeSubmission(exercise, submission, data, translate));
+    for (const auto& [submission, grade] : std::views::zip(homework.submissions, grades)) {
+        graded.push_back(describeGrade(submission, grade, translate));
     }
-    status.clear();
 
     const int exitCode = printOutput(passedOverText(homework.passedOver) + gradesText(graded));
     if (arguments.csvFile.empty()) {

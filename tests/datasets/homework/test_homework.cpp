@@ -93,6 +93,40 @@ private Q_SLOTS:
                  rows);
     }
 
+    void aFolderOfStudentsGivesEachARow()
+    {
+        const Files sections{
+            {"A/aoki/rule.lua", kRule}, {"A/baker/rule.lua", kRule}, {"B/chen.lua", kRule}, {"B/diaz.lua", kOtherRule}};
+        QCOMPARE(rowsOf({{"sections.zip", zip(sections)}}, {"sections.zip"}),
+                 QStringList({"A/aoki: ok", "A/baker: ok", "B/chen: ok", "B/diaz: ok"}));
+        const Files late{{"aoki.lua", kRule}, {"baker.lua", kRule}, {"late/chen.lua", kRule}, {"late/diaz.lua", kRule}};
+        QCOMPARE(rowsOf(inFolder("class", late), {"class"}),
+                 QStringList({"aoki: ok", "baker: ok", "late/chen: ok", "late/diaz: ok"}));
+        const Files parts{
+            {"aoki/a/r.lua", kRule}, {"aoki/b/r.lua", kRule}, {"baker/a/r.lua", kRule}, {"baker/b/r.lua", kRule}};
+        QCOMPARE(rowsOf(inFolder("parts", parts), {"parts"}), QStringList({"aoki: ok", "baker: ok"}));
+    }
+
+    void canvasAndBlackboardGiveOneRowPerStudent()
+    {
+        const QString noRule = ": There is no rule, which is a .lua file.";
+        const Files canvas{{"aoki_101_9001_rule.lua", kRule},
+                           {"aoki_101_9002_why.pdf", "%PDF"},
+                           {"baker_LATE_102_9003_rule-1.lua", kRule},
+                           {"chen_103_9004_why.pdf", "%PDF"},
+                           {"diaz_104_9005_a.lua", kRule},
+                           {"diaz_104_9006_b.lua", kOtherRule}};
+        const QStringList rows = rowsOf({{"canvas.zip", zip(canvas)}}, {"canvas.zip"});
+        QCOMPARE(rows.mid(0, 3), QStringList({"aoki: ok", "baker: ok", "chen" + noRule}));
+        QCOMPARE(rows.mid(3).filter("diaz: There are several rules").size(), 1);
+        const Files blackboard{{"HW_8_aoki_attempt_2027-01-04-10-00-00_rule.lua", kOtherRule},
+                               {"HW_8_aoki_attempt_2027-01-04-12-00-00.txt", "receipt"},
+                               {"HW_8_aoki_attempt_2027-01-04-12-00-00_rule.lua", kRule},
+                               {"HW_8_baker_attempt_2027-01-04-12-00-00.txt", "receipt"}};
+        QCOMPARE(rowsOf({{"b.zip", zip(blackboard)}}, {"b.zip"}), QStringList({"aoki: ok", "baker" + noRule}));
+        QCOMPARE(m_passedOver.front(), std::string("HW_8_aoki_attempt_2027-01-04-10-00-00_rule.lua"));
+    }
+
     void anOnlyStudentIsNotTakenForAClass()
     {
         QCOMPARE(rowsOf({{"one/alpha/rule.zip", zip({{"rule.lua", kRule}})}}, {"one"}), QStringList("alpha: ok"));
