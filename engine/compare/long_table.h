@@ -1,26 +1,62 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/folder/run_migration.h"
+#include "engine/run/folder/run_tables.h"
+
+#include <concepts>
 #include <functional>
 #include <string>
-#include <string_view>
 #include <vector>
 
-/// Joins the tables of several runs into one.
 namespace gossip {
 
-/// The folder of a run, and the CSV fields that tell its rows from those of other runs.
-struct LabeledRun {
-    std::string folder;
-    std::string labels;
-    /// If set, it returns further CSV fields for a line of the run's table.
-    std::function<std::string(std::string_view line)> labelOfLine = {};
-};
+/// Joins one table of several runs, each row after the labels of its run. This long format is the one that data frames
+/// expect.
+template <class Row>
+class LongTable {
+public:
+    /// Appends the labels of a row.
+    using Labeler = std::function<void(CsvBuilder&, const Row&)>;
 
-/// Returns the rows of the CSV file \p table of all \p runs, each after the labels of its run. This long format is the
-/// one that data frames expect. The runs may be in progress.
-/// \param columns  The names of the columns of \p table.
-std::string longTable(std::vector<std::string> labelNames, const std::vector<std::string>& columns,
-                      const std::string& table, const std::vector<LabeledRun>& runs);
+    LongTable(const CsvSchema<Row>& table, std::vector<std::string> labelNames) : m_table(table)
+    {
+        labelNames.append_range(table.columnNames());
+        m_text = csvHeader(labelNames);
+    }
+
+    /// Adds the rows of the run in \p folder, which may be in progress. Returns false if its table is damaged; the rows
+    /// before the damage are added. A table that the user has deleted has no rows.
+    /// \param labels  The fields with which each row begins, before those of \p labelRow.
+    bool add(const std::string& folder, const CsvBuilder& labels, const Labeler& labelRow = {})
+    {
+        CsvReader reader(folder + '/' + m_table.fileName);
+        const std::optional<CsvSchema<Row>> stored = reader.next() ? m_table.forHeader(reader.fields()) : m_table;
+        while (stored && reader.next()) {
+            std::optional<Row> row = stored->parse(reader.fields());
+            if (!row) {
+                return false;
+            }
+            if constexpr (std::same_as<Row, MetricsRow>) {
+                if (stored->columns.size() < m_table.columns.size()) {
+                    row->version = versionOfEarlierRow(*row);
+                }
+            }
+            CsvBuilder line = labels;
+            if (labelRow) {
+                labelRow(line, *row);
+            }
+            m_table.append(line, *row);
+            m_text += line.text();
+        }
+        return stored && !reader.isMalformed();
+    }
+
+    [[nodiscard]] const std::string& text() const { return m_text; }
+
+private:
+    const CsvSchema<Row>& m_table;
+    std::string m_text;
+};
 
 }  // namespace gossip

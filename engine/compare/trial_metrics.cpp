@@ -176,13 +176,11 @@ std::string trialsCsv(const ComparisonPlan& plan, const std::vector<TrialResult>
 Result<void> writeCurves(const ComparisonPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder)
 {
     const std::vector<CsvBuilder> labels = trialLabels(plan, rows);
-    std::vector<LabeledRun> runs;
+    LongTable curves(metricsTable(), trialLabelNames(plan));
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        runs.push_back({trialFolder(folder, plan.runs[rows[i].run]), labels[i].text()});
+        curves.add(trialFolder(folder, plan.runs[rows[i].run]), labels[i]);
     }
-    return platform::writeFileAtomically(
-        folder + "/curves.csv",
-        longTable(trialLabelNames(plan), metricsTable().columnNames(), metricsTable().fileName, runs));
+    return platform::writeFileAtomically(folder + "/curves.csv", curves.text());
 }
 
 namespace compare {

@@ -20,19 +20,8 @@ namespace gossip {
 
 namespace {
 
-using LineLabeler = decltype(LabeledRun::labelOfLine);
-
-/// Returns the field \p index of a line whose fields up to that one are numbers, and so are not quoted.
-std::string numericFieldOf(std::string_view line, int index)
-{
-    for (int skipped = 0; skipped < index; ++skipped) {
-        line.remove_prefix(line.find(',') + 1);
-    }
-    return std::string(line.substr(0, line.find(',')));
-}
-
 /// The probability is read from the workers' table, so that it follows sliders, schedules and adaptive protocols.
-LineLabeler probabilityLabeler(const std::string& folder)
+LongTable<MetricsRow>::Labeler probabilityLabeler(const std::string& folder)
 {
     std::map<double, double> highestByTime;
     CsvReader reader(folder + '/' + workersTable().fileName);
@@ -43,12 +32,9 @@ LineLabeler probabilityLabeler(const std::string& folder)
             highest = std::max(highest, *row->probability);
         }
     }
-    return [highestByTime](std::string_view line) {
-        double timeS = 0.0;
-        if (!parseCsvField(numericFieldOf(line, 0), timeS) || !highestByTime.contains(timeS)) {
-            return std::string();
-        }
-        return CsvBuilder().field(highestByTime.at(timeS)).text();
+    return [highestByTime](CsvBuilder& line, const MetricsRow& row) {
+        const auto highest = highestByTime.find(row.timeS);
+        line.field(highest == highestByTime.end() ? std::nullopt : std::optional(highest->second));
     };
 }
 
@@ -70,25 +56,23 @@ std::map<double, std::vector<int>> partitionSidesOverTime(const ExportedRun& run
 }
 
 /// Gives a row of the workers' table the name of its worker, and the number of others on the same side of a partition.
-LineLabeler workerLabeler(const ExportedRun& run)
+LongTable<WorkerRow>::Labeler workerLabeler(const ExportedRun& run)
 {
-    return [&scenario = run.scenario, sidesByTime = partitionSidesOverTime(run)](std::string_view line) {
+    return [&scenario = run.scenario, sidesByTime = partitionSidesOverTime(run)](CsvBuilder& line,
+                                                                                 const WorkerRow& row) {
         const int workerCount = effectiveWorkerCount(scenario);
-        double timeS = 0.0;
-        int worker = 0;
-        const bool isValid =
-            parseCsvField(numericFieldOf(line, 0), timeS) && parseCsvField(numericFieldOf(line, 1), worker);
-        if (!isValid || worker >= workerCount || sidesByTime.empty()) {
-            return std::string(",");
+        if (row.worker >= workerCount || sidesByTime.empty()) {
+            line.field("").field("");
+            return;
         }
-        const std::vector<int>& sides = std::prev(sidesByTime.upper_bound(timeS))->second;
-        const auto others = std::count(sides.begin(), sides.begin() + workerCount, sides[std::size_t(worker)]) - 1;
-        return CsvBuilder().field(scenario.workerName(worker)).field(others).text();
+        const std::vector<int>& sides = std::prev(sidesByTime.upper_bound(row.timeS))->second;
+        const auto others = std::count(sides.begin(), sides.begin() + workerCount, sides[std::size_t(row.worker)]) - 1;
+        line.field(scenario.workerName(row.worker)).field(others);
     };
 }
 
 /// Returns the CSV fields with which each row of \p run begins.
-std::string labelsOfExportedRun(const ExportedRun& run, const std::vector<std::string>& keys)
+CsvBuilder labelsOfExportedRun(const ExportedRun& run, const std::vector<std::string>& keys)
 {
     CsvBuilder labels;
     labels.field(run.number).field(run.name);
@@ -103,7 +87,7 @@ std::string labelsOfExportedRun(const ExportedRun& run, const std::vector<std::s
             labels.field(json);
         }
     }
-    return labels.text();
+    return labels;
 }
 
 }  // namespace
@@ -113,7 +97,6 @@ Result<std::vector<LocalizedText>> exportRuns(const std::vector<ExportedRun>& ru
 {
     const bool isOfWorkers = curves == ExportedCurves::workers;
     const std::string table = isOfWorkers ? workersTable().fileName : metricsTable().fileName;
-    const std::vector<std::string> columns = isOfWorkers ? workersTable().columnNames() : metricsTable().columnNames();
     std::vector<const RunSettings*> settings;
     for (const ExportedRun& run : runs) {
         GOSSIP_TRY(checkKeepsSources(path, run.folder));
@@ -122,31 +105,34 @@ Result<std::vector<LocalizedText>> exportRuns(const std::vector<ExportedRun>& ru
     const std::vector<std::string> keys = differingSettings(settings);
 
     std::vector<LocalizedText> notes;
-    std::vector<LabeledRun> withCurves;
-    std::vector<LabeledRun> withEvents;
+    const auto labelNames = [&keys](std::initializer_list<std::string> ofRows) {
+        std::vector<std::string> names = {"run", "name"};
+        names.append_range(keys);
+        names.append_range(ofRows);
+        return names;
+    };
+    LongTable events(eventsTable(), labelNames({}));
+    LongTable workers(workersTable(), labelNames({"worker_name", "connected_workers"}));
+    LongTable metrics(metricsTable(), labelNames({"gossip_probability"}));
     for (const ExportedRun& run : runs) {
         if (!CsvReader(run.folder + '/' + table).isOpen()) {
             notes.push_back({GOSSIP_TEXT("Run %1 is left out, because %2 has no %3."),
                              {std::to_string(run.number), run.folder, table}});
             continue;
         }
-        const std::string labels = labelsOfExportedRun(run, keys);
-        const LineLabeler labeler = isOfWorkers ? workerLabeler(run) : probabilityLabeler(run.folder);
-        withCurves.push_back({run.folder, labels, labeler});
-        withEvents.push_back({run.folder, labels});
+        const CsvBuilder labels = labelsOfExportedRun(run, keys);
+        const bool hasAllCurves = isOfWorkers ? workers.add(run.folder, labels, workerLabeler(run))
+                                              : metrics.add(run.folder, labels, probabilityLabeler(run.folder));
+        if (!events.add(run.folder, labels) || !hasAllCurves) {
+            notes.push_back(
+                {GOSSIP_TEXT("Run %1 is incomplete, because a table in %2 is damaged or was saved by another program."),
+                 {std::to_string(run.number), run.folder}});
+        }
     }
 
-    std::vector<std::string> labelNames = {"run", "name"};
-    labelNames.insert(labelNames.end(), keys.begin(), keys.end());
     platform::FileSet files;
-    GOSSIP_TRY(
-        files.add(eventsPath, longTable(labelNames, eventsTable().columnNames(), eventsTable().fileName, withEvents)));
-    if (isOfWorkers) {
-        labelNames.insert(labelNames.end(), {"worker_name", "connected_workers"});
-    } else {
-        labelNames.emplace_back("gossip_probability");
-    }
-    GOSSIP_TRY(files.add(path, longTable(labelNames, columns, table, withCurves)));
+    GOSSIP_TRY(files.add(eventsPath, events.text()));
+    GOSSIP_TRY(files.add(path, isOfWorkers ? workers.text() : metrics.text()));
     GOSSIP_TRY(files.commit());
     return notes;
 }

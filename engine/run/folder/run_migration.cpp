@@ -36,6 +36,19 @@ std::size_t fieldCount(std::string_view header)
     return std::size_t(std::ranges::count(header, ',')) + 1;
 }
 
+/// Returns what to append to each row of a table with \p header to give it all of \p columns.
+std::string missingFields(std::string_view header, const std::vector<std::string>& columns)
+{
+    std::string fields;
+    for (std::size_t i = fieldCount(header); i < columns.size(); ++i) {
+        fields += ',';
+        if (columns[i] == kVersionColumn) {
+            fields += header.find(kPayloadColumn) == std::string_view::npos ? '3' : '4';
+        }
+    }
+    return fields;
+}
+
 /// The fields that a later version has added are numbers, and so hold no commas.
 std::string withoutLastFields(std::string line, std::size_t count)
 {
@@ -80,18 +93,6 @@ bool isScenarioOfOtherVersion(const std::string& file)
 int versionOfEarlierRow(const MetricsRow& row)
 {
     return row.payloadBytes ? 4 : 3;
-}
-
-std::string missingFields(std::string_view header, const std::vector<std::string>& columns)
-{
-    std::string fields;
-    for (std::size_t i = fieldCount(header); i < columns.size(); ++i) {
-        fields += ',';
-        if (columns[i] == kVersionColumn) {
-            fields += header.find(kPayloadColumn) == std::string_view::npos ? '3' : '4';
-        }
-    }
-    return fields;
 }
 
 std::optional<double> earlierTimeout(const std::string& protocol, std::optional<double> timeoutS)

@@ -23,9 +23,6 @@ bool isScenarioOfOtherVersion(const std::string& file);
 /// Returns the version that measured \p row, which was stored without one.
 int versionOfEarlierRow(const MetricsRow& row);
 
-/// Returns what to append to each row of a table with \p header to give it all of \p columns.
-std::string missingFields(std::string_view header, const std::vector<std::string>& columns);
-
 /// Returns the timeout that gives \p protocol the behavior that it had before version 5, if it was set to \p timeoutS.
 std::optional<double> earlierTimeout(const std::string& protocol, std::optional<double> timeoutS);
 

@@ -7,6 +7,9 @@
 
 #include <QTest>
 
+#include <filesystem>
+#include <fstream>
+
 namespace test_runs_export {
 
 using namespace gossip;
@@ -98,6 +101,18 @@ private Q_SLOTS:
         const Result<std::vector<LocalizedText>> notes = write(runs, ExportedCurves::runs);
         QVERIFY(notes);
         QCOMPARE(notes->size(), std::size_t{1});
+        QCOMPARE(read("all.csv").size(), read("2/metrics.csv").size());
+    }
+
+    void aTableThatASpreadsheetHasRewrittenIsNamed()
+    {
+        ExportedRun run = m_runs.front();
+        const QByteArray metrics = test::contentOf(run.folder + "/metrics.csv").replace(',', ';');
+        run.folder += "-resaved";
+        std::filesystem::create_directory(run.folder);
+        std::ofstream(run.folder + "/metrics.csv") << metrics.toStdString();
+        const Result<std::vector<LocalizedText>> notes = write({run, m_runs[1]}, ExportedCurves::runs);
+        QVERIFY(notes->at(0).str().starts_with("Run 1 is incomplete"));
         QCOMPARE(read("all.csv").size(), read("2/metrics.csv").size());
     }
 
