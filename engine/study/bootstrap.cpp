@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/bootstrap.h"
 
+#include "engine/core/executor.h"
 #include "engine/core/philox.h"
+#include "engine/core/platform/process.h"
 #include "engine/learning/scores/detection.h"
 
 #include <algorithm>
 #include <cassert>
 #include <cmath>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <random>
+#include <ranges>
 #include <set>
 
 namespace gossip::study {
@@ -17,6 +21,8 @@ namespace gossip::study {
 namespace {
 
 constexpr std::size_t kReplicates = 2001;  ///< The estimate itself, and 2,000 with random weights.
+constexpr std::size_t kReplicatesPerTask = 50;
+static_assert((kReplicates - 1) % kReplicatesPerTask == 0);
 
 // The sums of one class in one replicate are the weighted error of each arm, and then the weight that was tested.
 constexpr auto kLocalIndex = std::size_t(StudyArm::local);
@@ -64,6 +70,9 @@ public:
         }
         const auto scoreOf = [&outputs](std::size_t i) { return outputs[i]; };
         std::ranges::stable_sort(m_good, std::greater(), scoreOf);
+        for (const std::size_t i : m_good) {
+            m_goodParts.push_back(site.parts[i]);
+        }
         for (const std::size_t i : tested) {
             const auto firstLower = std::ranges::upper_bound(m_good, outputs[i], std::greater(), scoreOf);
             m_outscoredBy.push_back(std::size_t(firstLower - m_good.begin()));
@@ -80,15 +89,21 @@ public:
         }
     }
 
+    /// Sets entry n of \p topWeights to the weight of the n good samples with the highest scores.
+    void sumTopWeights(const std::vector<double>& partWeights, std::vector<double>& topWeights) const
+    {
+        topWeights.resize(m_goodParts.size() + 1);
+        std::transform_inclusive_scan(m_goodParts.begin(), m_goodParts.end(), topWeights.begin() + 1, std::plus(),
+                                      [&partWeights](std::uint32_t part) { return partWeights[part]; });
+    }
+
     /// Adds to the sums of one replicate. The bootstrap of a quantile needs smoothing (Hall, DiCiccio and Romano,
     /// Annals of Statistics 17, 1989), so a defect counts as missed by the share of the rates from 0.5 to 1.5 times \p
     /// rate at which it passes.
-    void addReplicateTo(double* sums, std::size_t arm, const std::vector<double>& partWeights, double rate) const
+    void addReplicateTo(double* sums, std::size_t arm, const std::vector<double>& partWeights,
+                        const std::vector<double>& topWeights, double rate) const
     {
-        std::vector<double> topWeights{0.0};  // Entry n is the weight of the n good samples with the highest scores.
-        for (const std::size_t i : m_good) {
-            topWeights.push_back(topWeights.back() + partWeights[m_site.parts[i]]);
-        }
+        const double actualRate = actualFalseAlarmRate(rate, m_good.size());
         const auto good = double(m_good.size());
         for (std::size_t k = 0; k < m_tested.size(); ++k) {
             const std::size_t i = m_tested[k];
@@ -102,7 +117,7 @@ public:
                 const double rateToCatch =
                     (good * topWeights[m_outscoredBy[k]] / topWeights.back() + 0.5) / (good + 1.0);
                 // Of the rates from 0.5 r to 1.5 r, the share (rateToCatch - 0.5 r) / r is too low to catch the defect.
-                error = std::clamp(rateToCatch / actualFalseAlarmRate(rate, m_good.size()) - 0.5, 0.0, 1.0);
+                error = std::clamp(rateToCatch / actualRate - 0.5, 0.0, 1.0);
             }
             addError(sums, arm, i, error, partWeights[m_site.parts[i]]);
         }
@@ -193,8 +208,21 @@ private:
     const Outputs& m_outputs;
     std::vector<std::size_t> m_tested;
     std::vector<std::size_t> m_good;         ///< From the highest score to the lowest.
+    std::vector<std::uint32_t> m_goodParts;  ///< The parts of m_good.
     std::vector<std::size_t> m_outscoredBy;  ///< For each tested sample: how many good ones score at least as high.
 };
+
+/// Draws the weights of a replicate, which counts from 1, from its own place in the stream. For a uniform u, -log(1 -
+/// u) is exponential. Divided by their sum, such draws are the Dirichlet weights of the Bayesian bootstrap.
+/// summarizeTest() divides only after all sites have been added up.
+void drawWeights(RandomStream& random, std::size_t replicate, std::vector<double>& weights)
+{
+    constexpr std::size_t kBlockWords = 4;
+    const std::size_t word = (replicate - 1) * weights.size() * RandomStream::kUniformWords;
+    random.skipTo(word / kBlockWords);
+    random.discard(int(word % kBlockWords));
+    std::ranges::generate(weights, [&random] { return -std::log(1.0 - random.uniform()); });
+}
 
 /// A test in which all arms see the same samples with the same random weights.
 struct PairedTest {
@@ -214,27 +242,42 @@ struct PairedTest {
         }
     }
 
-    /// Returns the sums of all replicates. The first is a plain count, and the others weight the parts at random.
-    [[nodiscard]] TestSums sums(const StudyData& data, std::size_t allParts, double rate, std::uint64_t seed) const
+    /// Returns the sums of all replicates at each of the \p rates. The first replicate is a plain count, and the others
+    /// weight the parts at random.
+    [[nodiscard]] std::vector<TestSums> sums(const StudyData& data, std::size_t allParts,
+                                             const std::vector<double>& rates, std::uint64_t seed,
+                                             const std::function<bool()>& shouldContinue) const
     {
         if (parts.empty()) {
-            return {};
+            return std::vector<TestSums>(rates.size());
         }
         const std::size_t stride = scoredClasses(data) * kSumsPerClass;
-        TestSums all{std::vector<double>(kReplicates * stride), std::uint32_t(parts.size())};
-        for (std::size_t i = 0; i < models.size(); ++i) {
-            models[i].addCountTo(all.values.data(), i % kStudyArms.size(), data, rate);
-        }
-        RandomStream random(seed, RandomPurpose::noise, 0);
-        std::vector<double> weights(allParts);
-        for (std::size_t replicate = 1; replicate < kReplicates; ++replicate) {
-            // For a uniform u, -log(1 - u) is exponential. Divided by their sum, such draws are the Dirichlet weights
-            // of the Bayesian bootstrap. summarizeTest() divides only after all sites have been added up.
-            std::ranges::generate(weights, [&random] { return -std::log1p(-random.uniform()); });
+        std::vector all(rates.size(), TestSums{std::vector<double>(kReplicates * stride), std::uint32_t(parts.size())});
+        for (const auto& [rate, test] : std::views::zip(rates, all)) {
             for (std::size_t i = 0; i < models.size(); ++i) {
-                models[i].addReplicateTo(&all.values[replicate * stride], i % kStudyArms.size(), weights, rate);
+                models[i].addCountTo(test.values.data(), i % kStudyArms.size(), data, rate);
             }
         }
+        const auto addReplicates = [&](std::size_t first, std::size_t end) {
+            RandomStream random(seed, RandomPurpose::noise, 0);
+            std::vector<double> weights(allParts);
+            std::vector<double> topWeights;
+            for (std::size_t replicate = first; replicate < end && shouldContinue(); ++replicate) {
+                drawWeights(random, replicate, weights);
+                for (std::size_t i = 0; i < models.size(); ++i) {
+                    models[i].sumTopWeights(weights, topWeights);
+                    for (const auto& [rate, test] : std::views::zip(rates, all)) {
+                        models[i].addReplicateTo(&test.values[replicate * stride], i % kStudyArms.size(), weights,
+                                                 topWeights, rate);
+                    }
+                }
+            }
+        };
+        Executor executor(threadBudget());
+        for (std::size_t first = 1; first < kReplicates; first += kReplicatesPerTask) {
+            executor.enqueue([&addReplicates, first] { addReplicates(first, first + kReplicatesPerTask); });
+        }
+        executor.wait();
         return all;
     }
 };
@@ -464,7 +507,7 @@ double thresholdFor(double rate, const std::vector<double>& goodScores)
 }
 
 SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const SiteOutputs& outputs,
-                                     std::uint64_t seed)
+                                     std::uint64_t seed, const std::function<bool()>& shouldContinue)
 {
     assert(site < study.data.sites.size());
     const StudyData& data = study.data;
@@ -487,11 +530,13 @@ SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const
     // This is the number of samples, which is enough weights for all parts.
     const std::size_t parts = outputs.parts.size();
     SiteStatistics statistics;
-    statistics.own = own.sums(data, parts, study.falseAlarmRate, seed);
+    const std::vector<TestSums> ownSums =
+        own.sums(data, parts, {study.falseAlarmRate, kUsableLimit}, seed, shouldContinue);
+    statistics.own = ownSums.front();
     if (data.goodClass) {
-        statistics.lenient = own.sums(data, parts, kUsableLimit, seed);
+        statistics.lenient = ownSums.back();
     }
-    statistics.unseen = unseen.sums(data, parts, study.falseAlarmRate, seed);
+    statistics.unseen = unseen.sums(data, parts, {study.falseAlarmRate}, seed, shouldContinue).front();
     for (std::size_t arm = 0; arm < kStudyArms.size(); ++arm) {
         statistics.arms[arm] = own.models[arm].result(study);
     }

@@ -5,6 +5,7 @@
 #include "engine/study/study.h"
 
 #include <array>
+#include <functional>
 
 namespace gossip::study {
 
@@ -57,8 +58,10 @@ double thresholdFor(double rate, const std::vector<double>& goodScores);
 
 /// Computes the bootstrap sums and the curves of \p site. They are empty unless StudyData::hasThreshold().
 /// \param seed  Must stay secret, because the weights would let others solve the sums for single parts.
-SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const SiteOutputs& outputs,
-                                     std::uint64_t seed);
+/// \param shouldContinue  Is called on several threads. Once it has returned false, the sums are incomplete.
+SiteStatistics computeSiteStatistics(
+    const Study& study, std::size_t site, const SiteOutputs& outputs, std::uint64_t seed,
+    const std::function<bool()>& shouldContinue = [] { return true; });
 
 /// Sets the results and the verdict. Returns false if the untrusted \p statistics do not fit the study's data.
 bool conclude(Study& study, const std::vector<SiteStatistics>& statistics);

@@ -247,11 +247,14 @@ Result<void> SiteEvaluation::computeAllOutputs()
     return {};
 }
 
-Result<SiteStatistics> SiteEvaluation::run()
+Result<SiteStatistics> SiteEvaluation::run(const std::function<bool()>& shouldContinue)
 {
     GOSSIP_TRY(computeAllOutputs());
     SiteStatistics statistics =
-        computeSiteStatistics(m_study, m_site, outputsByPart(), m_folds.site(m_siteInFolds).secret);
+        computeSiteStatistics(m_study, m_site, outputsByPart(), m_folds.site(m_siteInFolds).secret, shouldContinue);
+    if (!shouldContinue()) {
+        return stoppedError();
+    }
     for (const StudyArm arm : kStudyArms) {
         SiteCurve& result = statistics.arms[std::size_t(arm)];
         result.scaling = m_folds.siteScaling(m_siteInFolds, m_study.exportedFold());

@@ -19,7 +19,8 @@ public:
     SiteEvaluation(const Study& study, std::size_t site, const Folds& folds, std::string folder);
 
     /// Tests all models. It blocks, and the other members require that it has succeeded.
-    Result<SiteStatistics> run();
+    /// \param shouldContinue  Is called on several threads.
+    Result<SiteStatistics> run(const std::function<bool()>& shouldContinue);
     [[nodiscard]] std::string csvLines() const;  ///< One line of kScoresFile per part, named after its worst view.
     /// Returns a few images of each outcome, in an order that does not depend on how well they came out. Without
     /// defects, it returns the most unusual images.

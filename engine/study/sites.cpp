@@ -126,7 +126,7 @@ Result<std::vector<SiteCurve>> Sites::testFirstFold(Study study) const
     study.data.folds = 1;
     study.data.sharesLocalModels = false;
     SiteEvaluation tested(study, std::size_t(*study.data.ownSite), m_folds, m_options.folder);
-    GOSSIP_TRY_ASSIGN(const SiteStatistics own, tested.run());
+    GOSSIP_TRY_ASSIGN(const SiteStatistics own, tested.run(m_options.shouldContinue));
     return std::vector(own.arms.begin(), own.arms.end());
 }
 
@@ -140,7 +140,7 @@ Result<std::vector<SiteStatistics>> Sites::test(const Study& study)
                 return stoppedError();
             }
             SiteEvaluation& tested = m_tests.emplace_back(study, site, m_folds, m_options.folder);
-            GOSSIP_TRY_ASSIGN(SiteStatistics ofSite, tested.run());
+            GOSSIP_TRY_ASSIGN(SiteStatistics ofSite, tested.run(m_options.shouldContinue));
             statistics.push_back(std::move(ofSite));
             scores += tested.csvLines();
         }
