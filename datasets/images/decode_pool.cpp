@@ -10,7 +10,8 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kMaxQueuedJobs = 256;
+/// The queue is short, because nobody can cancel while the last jobs run.
+constexpr std::size_t kMaxJobsPerThread = 4;
 
 }  // namespace
 
@@ -39,7 +40,7 @@ DecodePool::DecodePool(Work work, std::size_t bytes)
 
 void DecodePool::add(std::size_t number, std::vector<std::uint8_t> content)
 {
-    m_executor.wait(kMaxQueuedJobs);
+    m_executor.wait(kMaxJobsPerThread * std::size_t(m_executor.threads()));
     const auto memory = std::make_shared<MemoryReservation>(m_budget);
     // A file that exceeds the budget takes all of it, because waiting for more would never end. The task holds the
     // reservation until it is destroyed.

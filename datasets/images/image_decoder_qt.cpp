@@ -95,6 +95,14 @@ public:
         if (kind == ImageFileFormat::webp && m_file.size() < kMinBytes) {
             m_file = m_file.leftJustified(kMinBytes, '\0');
         }
+        // Photoshop counts the color masks as part of the header. They lie where Qt expects them after a short one.
+        constexpr qsizetype kHeaderSizeAt = 14;
+        const QByteArray headerSize = m_file.mid(kHeaderSizeAt, 4).toHex();
+        constexpr qsizetype kBitsAt = 28;
+        const bool hasPalette = m_file.size() <= kBitsAt || m_file.at(kBitsAt) < 16;
+        if (kind == ImageFileFormat::bmp && !hasPalette && (headerSize == "34000000" || headerSize == "38000000")) {
+            m_file[kHeaderSizeAt] = 40;
+        }
     }
 
     /// Reads the header.

@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <memory>
 #include <new>
+#include <numeric>
 #include <utility>
 
 namespace gossip::datasets {
@@ -29,7 +30,7 @@ bool isRoundedType(PixelType type)
 double lumaOf(double red, double green, double blue, PixelType type)
 {
     if (isRoundedType(type)) {
-        const std::uint32_t luma = std::uint32_t(299.0 * red + 587.0 * green + 114.0 * blue + 500.0) / 1000;
+        const int luma = int(299.0 * red + 587.0 * green + 114.0 * blue + 500.0) / 1000;
         return luma;
     }
     // This is 0.299 R + 0.587 G + 0.114 B, rearranged so that equal channels cause no rounding error.
@@ -39,14 +40,18 @@ double lumaOf(double red, double green, double blue, PixelType type)
 /// Returns true if the three planes of a row are equal.
 bool isGrayRow(Planes row)
 {
-    return std::equal(row.begin() + std::ssize(row) / 3, row.end(), row.begin());  // Compares each with the next.
+    const std::span<const std::byte> bytes = std::as_bytes(row);  // Bytes are compared far faster than numbers.
+    return std::equal(bytes.begin() + std::ssize(bytes) / 3, bytes.end(), bytes.begin());  // Each with the next.
 }
 
 /// Accumulates the mean brightness and the variance of the Laplacian row by row.
 /// The Laplacian of a pixel is the sum of its four neighbors minus four times its value, so border pixels have none.
 class SharpnessAccumulator {
 public:
-    explicit SharpnessAccumulator(int width) : m_rows(3, std::vector<float>(std::size_t(width))) {}
+    explicit SharpnessAccumulator(int width)
+        : m_rows(3, std::vector<float>(std::size_t(width))),
+          m_edges(std::size_t(width))
+    {}
 
     /// Returns the buffer for the brightness of the next row.
     std::span<float> nextRow()
@@ -57,19 +62,18 @@ public:
     /// Processes the row returned by nextRow() after the caller has filled it.
     void add()
     {
+        // Unlike a loop, these algorithms may add several terms at once.
         const std::vector<float>& last = m_rows.back();
-        for (const float value : last) {
-            m_brightness += double(value);
-        }
+        m_brightness += std::reduce(last.begin(), last.end(), 0.0);
         if (++m_count < 3) {
             return;
         }
+        const std::vector<float>& row = m_rows[1];
         for (std::size_t x = 1; x + 1 < last.size(); ++x) {
-            const std::vector<float>& row = m_rows[1];
-            const double edge = double(m_rows[0][x] + last[x] + row[x - 1] + row[x + 1] - 4.0F * row[x]);
-            m_sum += edge;
-            m_squares += edge * edge;
+            m_edges[x] = m_rows[0][x] + last[x] + row[x - 1] + row[x + 1] - 4.0F * row[x];
         }
+        m_sum += std::reduce(m_edges.begin(), m_edges.end());
+        m_squares += std::transform_reduce(m_edges.begin(), m_edges.end(), m_edges.begin(), 0.0);
     }
     [[nodiscard]] double brightness() const { return m_brightness / (double(m_count) * double(m_rows[0].size())); }
     [[nodiscard]] double variance() const
@@ -83,6 +87,7 @@ public:
 
 private:
     std::vector<std::vector<float>> m_rows;  ///< The last three rows, the oldest first.
+    std::vector<double> m_edges;             ///< The Laplacians of one row, and 0 at its ends.
     int m_count = 0;
     double m_brightness = 0.0;
     double m_sum = 0.0;
@@ -94,9 +99,18 @@ void writeRowBrightness(Planes planes, bool isGray, PixelType type, std::span<fl
 {
     const std::size_t width = brightness.size();
     const float white = type == PixelType::uint8 ? 255.0F : 1.0F;
-    for (std::size_t x = 0; x < width; ++x) {
-        const double luma = isGray ? planes[x] : lumaOf(planes[x], planes[width + x], planes[2 * width + x], type);
-        brightness[x] = float(luma) / white;
+    const auto writeAll = [&](const auto& lumaAt) {  // Each case has its own loop, so that it is vectorized.
+        for (std::size_t x = 0; x < width; ++x) {
+            brightness[x] = float(lumaAt(x)) / white;
+        }
+    };
+    const double* red = planes.data();
+    if (isGray) {
+        writeAll([red](std::size_t x) { return red[x]; });
+    } else if (isRoundedType(type)) {
+        writeAll([=](std::size_t x) { return lumaOf(red[x], red[width + x], red[2 * width + x], PixelType::uint8); });
+    } else {
+        writeAll([=](std::size_t x) { return lumaOf(red[x], red[width + x], red[2 * width + x], type); });
     }
 }
 
@@ -109,9 +123,9 @@ public:
         m_hash.add(std::uint64_t(type != PixelType::uint8));
     }
 
-    void addRow(Planes row)
+    void addRow(Planes row, bool isGray)
     {
-        const Planes values = isGrayRow(row) ? row.first(row.size() / 3) : row;
+        const Planes values = isGray ? row.first(row.size() / 3) : row;
         if (!isRoundedType(m_type)) {
             m_hash.add(std::as_bytes(values));
             return;
@@ -164,6 +178,13 @@ std::vector<double> padImage(Planes inner, const ImagePlacement& frame, ImageSiz
     return outer;
 }
 
+/// Equals std::round() for the values of whole-numbered pixels, and unlike it is vectorized.
+double roundedLevel(double value)
+{
+    const auto below = double(int(value));
+    return value - below < 0.5 ? below : below + 1.0;
+}
+
 /// \param planes  The scaled image without its padding, in one or three channels.
 ScaledImage toScaledImage(Planes planes, PixelType type, const ImagePlacement& frame, ImageSize whole)
 {
@@ -171,7 +192,7 @@ ScaledImage toScaledImage(Planes planes, PixelType type, const ImagePlacement& f
     scaled.type = type;
     scaled.channels = int(planes.size()) / (frame.size.height * frame.size.width);
     std::vector<double> inner(planes.begin(), planes.end());
-    const auto rounded = [type](double value) { return isRoundedType(type) ? double(std::lround(value)) : value; };
+    const auto rounded = [type](double value) { return isRoundedType(type) ? roundedLevel(value) : value; };
     std::ranges::transform(inner, inner.begin(), rounded);
     const std::vector<double> padded = padImage(inner, frame, whole);
     if (!isRoundedType(type)) {
@@ -285,24 +306,27 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
 
     bool isAllGray = true;
     std::vector<double> row(3 * std::size_t(decoded.width));
-    std::vector<double> planes(3 * width);  // The part of the row within the crop.
+    std::vector<double> cropped(3 * width);
+    const bool isWholeWidth = used.width == decoded.width;
+    const Planes planes = isWholeWidth ? row : cropped;
     for (int y = 0; y < decoded.height; ++y) {
         image.readRow(y, row);
-        content.addRow(row);
+        const bool isWholeRowGray = isGrayRow(row);
+        content.addRow(row, isWholeRowGray);
         if (y < top || y >= top + used.height) {
             continue;
         }
-        for (std::size_t channel = 0; channel < 3; ++channel) {
-            std::copy_n(&row[channel * row.size() / 3 + std::size_t(left)], width, &planes[channel * width]);
+        for (std::size_t channel = 0; channel < 3 && !isWholeWidth; ++channel) {
+            std::copy_n(&row[channel * row.size() / 3 + std::size_t(left)], width, &cropped[channel * width]);
         }
-        const bool isGray = isGrayRow(planes);
+        const bool isGray = isWholeRowGray || isGrayRow(planes);
         isAllGray = isAllGray && isGray;
         if (type != PixelType::uint8) {
             extremes.addRow(planes);
         }
         writeRowBrightness(planes, isGray, type, sharpness.nextRow());
         sharpness.add();
-        scaled.addRow(y - top, planes);
+        scaled.addRow(y - top, planes.first(isGray ? width : 3 * width));
     }
 
     const ImageSize original = croppedPixels(image.size(), crop).size;

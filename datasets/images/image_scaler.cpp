@@ -62,7 +62,7 @@ ImageScaler::ImageScaler(const AxisScaling& rows, const AxisScaling& columns, in
 void ImageScaler::addRow(int row, std::span<const double> planes)
 {
     assert(row >= 0);
-    assert(planes.size() >= m_planes * m_width);
+    assert(planes.size() == m_width || planes.size() >= m_planes * m_width);
     const auto endOf = [](const Taps& source) { return source.first + int(source.weights.size()); };
     while (m_firstRow < m_rows.size() && endOf(m_rows[m_firstRow]) <= row) {
         ++m_firstRow;
@@ -72,7 +72,8 @@ void ImageScaler::addRow(int row, std::span<const double> planes)
     }
     // The row is first scaled horizontally, and then added with its weight to each output row that it contributes to.
     const std::size_t width = m_columns.size();
-    for (std::size_t plane = 0; plane < m_planes; ++plane) {
+    const std::size_t given = planes.size() == m_width ? 1 : m_planes;
+    for (std::size_t plane = 0; plane < given; ++plane) {
         for (std::size_t x = 0; x < width; ++x) {
             const Taps& source = m_columns[x];
             const double* pixels = planes.data() + plane * m_width + source.first;
@@ -87,8 +88,9 @@ void ImageScaler::addRow(int row, std::span<const double> planes)
         const double weight = m_rows[y].weights[std::size_t(row - m_rows[y].first)];
         for (std::size_t plane = 0; plane < m_planes; ++plane) {
             double* values = m_values.data() + (plane * m_rows.size() + y) * width;
+            const double* line = m_line.data() + plane % given * width;
             for (std::size_t x = 0; x < width; ++x) {
-                values[x] += weight * m_line[plane * width + x];
+                values[x] += weight * line[x];
             }
         }
     }

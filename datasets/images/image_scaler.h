@@ -28,7 +28,7 @@ public:
     ImageScaler(const AxisScaling& rows, const AxisScaling& columns, int planes);
 
     /// Adds a source row. All rows must be added, in ascending order.
-    /// \param planes  The row's pixels for each plane, concatenated.
+    /// \param planes  The row's pixels for each plane, concatenated, or one plane that stands for all.
     void addRow(int row, std::span<const double> planes);
 
     /// Returns the result, planes × target rows × target columns. Valid after the last row has been added.

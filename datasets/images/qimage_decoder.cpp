@@ -47,8 +47,16 @@ void QImageDecoder::readRow(int row, std::span<double> planes) const
     // Convert one row at a time, because a converted copy of the whole image could be four times its size.
     QImage line(pixels, m_image.width(), 1, m_image.bytesPerLine(), m_image.format());
     line.setColorTable(m_image.colorTable());
-    line.convertTo(QImage::Format_ARGB32);
+    line.convertTo(m_image.hasAlphaChannel() ? QImage::Format_ARGB32 : QImage::Format_RGB32);
     const auto* colors = reinterpret_cast<const QRgb*>(line.constScanLine(0));
+    if (!m_image.hasAlphaChannel()) {
+        for (std::size_t x = 0; x < width; ++x) {
+            planes[x] = qRed(colors[x]);
+            planes[width + x] = qGreen(colors[x]);
+            planes[2 * width + x] = qBlue(colors[x]);
+        }
+        return;
+    }
     for (std::size_t x = 0; x < width; ++x) {
         const int alpha = qAlpha(colors[x]);
         const auto onWhite = [alpha](int value) { return (value * alpha + 255 * (255 - alpha) + 127) / 255; };

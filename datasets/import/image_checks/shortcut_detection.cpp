@@ -150,9 +150,10 @@ public:
         }
         for (int step = 0; step < kShortcutTrainingSteps; ++step) {
             std::vector<double> gradient(m_weights.size(), 0.0);
+            std::vector<double> exponentials;
             for (const TraitExample& example : examples) {
                 if (example.fold != heldOutFold) {
-                    addGradient(gradient, example, divisors[example.label]);
+                    addGradient(gradient, example, divisors[example.label], exponentials);
                 }
             }
             for (std::size_t i = 0; i < m_weights.size(); ++i) {
@@ -163,14 +164,15 @@ public:
 
     [[nodiscard]] std::size_t predict(const TraitExample& example) const
     {
-        const std::vector<double> all = scores(example);
+        std::vector<double> all;
+        computeScores(example, all);
         return std::size_t(std::max_element(all.begin(), all.end()) - all.begin());
     }
 
 private:
-    [[nodiscard]] std::vector<double> scores(const TraitExample& example) const
+    void computeScores(const TraitExample& example, std::vector<double>& all) const
     {
-        std::vector<double> all;
+        all.clear();
         for (std::size_t i = 0; i < m_weights.size(); i += m_trait.count + 1) {
             double score = m_weights[i];
             for (std::size_t f = 0; f < m_trait.count; ++f) {
@@ -178,16 +180,17 @@ private:
             }
             all.push_back(score);
         }
-        return all;
     }
 
     /// Adds the gradient of the cross-entropy of \p example, divided by \p divisor.
-    void addGradient(std::vector<double>& gradient, const TraitExample& example, double divisor) const
+    /// \param exponentials  A buffer that spares allocations.
+    void addGradient(std::vector<double>& gradient, const TraitExample& example, double divisor,
+                     std::vector<double>& exponentials) const
     {
-        std::vector<double> exponentials = scores(example);
+        computeScores(example, exponentials);
         const double highest = std::ranges::max(exponentials);
         for (double& value : exponentials) {
-            value = std::exp(value - highest);
+            value = value == highest ? 1.0 : std::exp(value - highest);
         }
         const double sum = std::accumulate(exponentials.begin(), exponentials.end(), 0.0);
         for (std::size_t c = 0; c < exponentials.size(); ++c) {

@@ -169,6 +169,11 @@ void TestImageDecoding::everyKindGivesTheSameColors_data()
     QTest::newRow("png, 1 bit") << written(white, "png") << Sample{255, 255, 255} << 0;
     QTest::newRow("pbm") << written(white, "pbm") << Sample{255, 255, 255} << 0;
     QTest::newRow("bmp") << written(plain, "bmp") << color << 0;
+    // These are the headers for 16 × 16 pixels of 32 bits, followed by the masks of red, green, blue and alpha.
+    const QByteArray photoshop =
+        QByteArray::fromHex("424d 46040000 00000000 46000000 38000000 10000000 10000000 0100 2000 03000000") +
+        QByteArray(20, '\0') + QByteArray::fromHex("000000ff 0000ff00 00ff0000 00000000");
+    QTest::newRow("bmp, header of 56 bytes") << photoshop + QByteArray::fromHex("003264c8").repeated(256) << color << 0;
     QTest::newRow("ppm") << written(plain, "ppm") << color << 0;
     QTest::newRow("pgm") << written(dark.convertToFormat(QImage::Format_Grayscale8), "pgm") << gray << 0;
     QTest::newRow("pgm, 16 bits") << QByteArray("P5\n# by hand\n16 16\n65535\n") + QByteArray("\x3C\x3C").repeated(256)
