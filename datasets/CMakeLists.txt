@@ -3,6 +3,7 @@
 find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 
 gossip_add_module(gossip_datasets_io common io
+    HOT_FILES common/label_names.cpp io/xml_reader.cpp
     MODULES gossip_learning
     LIBRARIES LibArchive::LibArchive gossip::zip EXPAT::EXPAT gossip::utf8proc)
 gossip_add_module(gossip_datasets_folders folders
@@ -12,13 +13,15 @@ gossip_add_module(gossip_datasets_tables tables tables/formats HOT
     LIBRARIES gossip::utf8proc gossip::xxhash)
 gossip_add_module(gossip_datasets_builtin builtin HOT
     MODULES gossip_datasets_tables)
-gossip_add_module(gossip_datasets_images images images/lists
+gossip_add_module(gossip_datasets_images images images/lists images/sources
     HOT_FILES images/image_decoder_netpbm.cpp images/image_decoder_tiff.cpp images/image_sample.cpp images/image_scaler.cpp
-        images/pixel_levels.cpp images/raster_decoder.cpp
+        images/pixel_levels.cpp images/qimage_decoder.cpp images/raster_decoder.cpp
     MODULES gossip_datasets_tables
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB gossip::xxhash)
 gossip_add_module(gossip_datasets_import import import/image_checks
-    HOT_FILES import/image_checks/crop_proposal.cpp import/image_signature.cpp import/near_duplicates.cpp
+    HOT_FILES import/image_checks/crop_proposal.cpp import/image_checks/shortcut_detection.cpp
+        import/class_labels.cpp import/data_warnings.cpp import/dataset_builder.cpp import/image_signature.cpp
+        import/near_duplicates.cpp import/parts.cpp import/split.cpp
     MODULES gossip_datasets_images gossip_study)
 gossip_add_module(gossip_datasets_catalog catalog inference
     MODULES gossip_datasets_builtin gossip_datasets_import

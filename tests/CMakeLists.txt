@@ -243,6 +243,10 @@ gossip_add_script_test(test_exported_graph app/cli/test_exported_graph.py Graph 
 gossip_add_script_test(test_exported_cpp_example app/cli/test_exported_graph.py CppExample LABELS cli slow)
 gossip_add_script_test(test_exported_runtimes app/cli/test_exported_runtimes.py LABELS cli long)
 gossip_add_script_test(test_damaged_images app/cli/test_damaged_images.py LABELS cli)
+gossip_add_script_test(test_files_as_saved app/cli/test_files_as_saved.py LABELS cli)
+if(NOT GOSSIP_SANITIZE)   # The sanitizers need more memory than the caps allow.
+    gossip_add_script_test(test_limits app/cli/test_limits.py LABELS cli)
+endif()
 gossip_add_script_test(test_cli_watch app/cli/test_watch.py LABELS cli)
 gossip_add_script_test(test_terminal_consent app/cli/test_terminal_consent.py LABELS cli)
 gossip_add_script_test(test_demo_races bench/test_demo_races.py LABELS cli slow long)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/common/label_names.h"
 
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 
@@ -47,6 +48,10 @@ void unifyField(std::vector<Sample>& samples, std::string Sample::*field, std::v
 std::string_view trimmed(std::string_view text)
 {
     static constexpr auto kSpaces = std::to_array<std::string_view>({" ", "\t", "\r", "\n", "\u00A0", "\u3000"});
+    const auto isVisibleAscii = [](char c) { return c > ' ' && isAscii(c); };
+    if (text.empty() || (isVisibleAscii(text.front()) && isVisibleAscii(text.back()))) {
+        return text;  // This holds for nearly all cells of a table.
+    }
     std::size_t previousSize = 0;
     while (text.size() != previousSize) {
         previousSize = text.size();

@@ -25,4 +25,13 @@ inline Error loadCancelled()
     return error(GOSSIP_TEXT("Loading the dataset was canceled"));
 }
 
+/// Calls \p progress if it is set, and fails if that cancels.
+inline Result<void> reportProgress(const LoadProgress& progress, double share)
+{
+    if (progress && !progress(share)) {
+        return loadCancelled();
+    }
+    return {};
+}
+
 }  // namespace gossip::datasets

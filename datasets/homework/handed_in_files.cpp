@@ -5,6 +5,7 @@
 #include "datasets/io/file_tree.h"
 #include "datasets/io/zip_archive.h"
 #include "engine/core/platform/junk_files.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
@@ -45,7 +46,7 @@ HandedInFiles withTidyPaths(HandedInFiles files, bool allowBackslashes)
 {
     std::vector<std::string> paths;
     std::ranges::transform(files, std::back_inserter(paths), &HandedInFile::path);
-    normalizeNames(paths, {});
+    normalizeNames(paths);
     HandedInFiles tidy;
     for (std::size_t i = 0; i < files.size(); ++i) {
         // Question marks in place of the letters of an unknown code page would give two students the same name.
@@ -112,7 +113,12 @@ Result<void> appendFolder(const fs::path& folder, const fs::path& shown, const s
             entry.disable_recursion_pending();
         } else if (!isIgnoredFile(path, ignored)) {
             std::error_code gone;
-            files.push_back(fileOnDisk(path, shown / path.lexically_relative(folder), entry->symlink_status(gone)));
+            fs::file_status status = entry->status(gone);
+            if (platform::isLink(path)) {
+                status.type(fs::file_type::symlink);
+                entry.disable_recursion_pending();
+            }
+            files.push_back(fileOnDisk(path, shown / path.lexically_relative(folder), status));
         }
     }
     if (failure) {

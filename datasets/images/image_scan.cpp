@@ -8,6 +8,7 @@
 #include "engine/core/spec/import_spec.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <utility>
 
@@ -52,12 +53,13 @@ private:
     std::vector<ImageFile> m_files;
 };
 
-/// Reads the \p tables of the tree, and keeps those that are lists.
-Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, const TextFormat& format)
+/// Reads the \p tables of \p tree, and keeps those that are lists.
+Result<void> readLists(ImageScan& scan, const FileTree& tree, const std::vector<std::size_t>& tables,
+                       const TextFormat& format)
 {
     const auto finder = std::make_shared<const FileFinder>(scan.files->files());
-    return scan.tree->visit(tables, [&](std::size_t number, const Result<std::vector<std::uint8_t>>& bytes) {
-        const std::string& name = scan.tree->listing().files[number].name;
+    return tree.visit(tables, [&](std::size_t number, const Result<std::vector<std::uint8_t>>& bytes) {
+        const std::string& name = tree.listing().files[number].name;
         if (!bytes) {
             scan.listProblem = {GOSSIP_TEXT("%1: %2"), {name, bytes.error().message}};
             return true;
@@ -114,7 +116,15 @@ void rankLists(std::vector<std::shared_ptr<const ImageList>>& lists)
 
 Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
 {
-    const std::string chosen = spec.import->list.empty() ? source.chosenFile : normalizeNfc(spec.import->list);
+    std::string chosen = normalizeNfc(spec.import->list);
+    std::shared_ptr<const FileTree> lists = chosen.empty() && source.list ? source.list : source.tree;
+    const std::filesystem::path outside(spec.import->list);
+    if (std::error_code unreadable; outside.is_absolute() && std::filesystem::is_regular_file(outside, unreadable)) {
+        lists = openSingleFile(outside.parent_path().string(), outside.filename().string());
+    }
+    if (lists != source.tree) {
+        chosen = lists->listing().files.front().name;
+    }
     ImageScan scan{.path = spec.path,
                    .tree = source.tree,
                    .files = std::make_shared<const TreeImageFiles>(source.tree, spec.import->only),
@@ -123,7 +133,7 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
         return scan;
     }
     scan.isListChosen = !chosen.empty();
-    const std::vector<TreeFile>& files = source.tree->listing().files;
+    const std::vector<TreeFile>& files = lists->listing().files;
     std::vector<std::size_t> tables;
     for (std::size_t i = 0; i < files.size() && tables.size() < kMaxTriedLists; ++i) {
         const bool isCandidate = scan.isListChosen ? files[i].name == chosen : looksLikeTable(files[i].name);
@@ -136,7 +146,7 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
                      {spec.path, chosen});
     }
     if (!tables.empty()) {
-        GOSSIP_TRY(readLists(scan, tables, spec.import->text));
+        GOSSIP_TRY(readLists(scan, *lists, tables, spec.import->text));
     }
     if (!scan.isListChosen) {
         dropSubmissionTemplates(scan);

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "datasets/common/manifest.h"
+#include "datasets/images/sources/source.h"
 #include "datasets/io/image_files.h"
-#include "datasets/io/source.h"
 #include "engine/core/spec/import_spec.h"
 
 #include <memory>

@@ -3,7 +3,7 @@
 
 #include "datasets/common/import_report.h"
 #include "datasets/images/image_source.h"
-#include "datasets/io/located_files.h"
+#include "datasets/images/sources/located_files.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/learning/data/dataset.h"
 

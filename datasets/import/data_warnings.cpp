@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <unordered_map>
 #include <utility>
@@ -109,20 +110,20 @@ void addNoCommonClassWarning(ImportReport& report)
 /// Warns of sites whose samples are mostly copies of those of other sites.
 void addCopiedSiteWarning(ImportReport& report)
 {
-    std::unordered_map<std::uint64_t, std::set<std::string_view>> sitesOfContent;
+    using Occurrence = std::pair<std::uint64_t, std::string_view>;  // A content and a site that has it.
+    std::vector<Occurrence> occurrences;
     for (const Sample& sample : report.samples) {
         if (sample.isUsed() && !sample.site.empty()) {
-            sitesOfContent[sample.contentHash].insert(sample.site);
+            occurrences.emplace_back(sample.contentHash, sample.site);
         }
     }
+    std::ranges::sort(occurrences);
+    occurrences.erase(std::ranges::unique(occurrences).begin(), occurrences.end());
     std::map<std::string_view, int> surplus;  // A site's shared samples minus those that it alone has.
-    for (const auto& [content, sites] : sitesOfContent) {
-        for (const std::string_view site : sites) {
-            if (sites.size() > 1) {
-                ++surplus[site];
-            } else {
-                --surplus[site];
-            }
+    const auto haveSameContent = [](const Occurrence& a, const Occurrence& b) { return a.first == b.first; };
+    for (const auto& sites : occurrences | std::views::chunk_by(haveSameContent)) {
+        for (const std::string_view site : std::views::values(sites)) {
+            surplus[site] += sites.size() > 1 ? 1 : -1;
         }
     }
     std::vector<std::string> copied = report.sites;

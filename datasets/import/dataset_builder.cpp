@@ -299,7 +299,8 @@ LabeledSamples& samplesIn(Dataset& data, Split split)
     return data.test;
 }
 
-Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec)
+Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec,
+                             const LoadProgress& progress)
 {
     const std::unordered_set<std::string> excluded = excludedNames(*spec.import);
     GOSSIP_TRY(checkUsableSamples(report, excluded));
@@ -314,7 +315,9 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
         keptTogether = similar;
     }
     const PartNumbers parts = findParts(report.samples, keptTogether);
+    GOSSIP_TRY(reportProgress(progress, 0.1));
     const bool hasGivenTest = splitReport(report, parts, spec.split);
+    GOSSIP_TRY(reportProgress(progress, 0.6));
     for (Sample& sample : report.samples) {
         if (excluded.contains(sample.name)) {
             excludeSample(sample, GOSSIP_TEXT("excluded manually"));
@@ -326,6 +329,7 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     applyLimit(report.samples, Split::test, spec.testLimit, spec.split.seed);
     GOSSIP_TRY(checkSamplesRemain(report));
     GOSSIP_TRY(findSites(report));
+    GOSSIP_TRY(reportProgress(progress, 0.8));
     Dataset data = collectSamples(report, parts);
     data.import.hasGivenTest = hasGivenTest;
     GOSSIP_TRY(chooseGoodClass(report, *spec.import));

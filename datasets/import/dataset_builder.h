@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/import_report.h"
+#include "datasets/common/load_progress.h"
 #include "datasets/import/parts.h"
 #include "engine/learning/data/dataset.h"
 
@@ -16,7 +17,8 @@ namespace gossip::datasets {
 /// \param similar  The pairs of near duplicates.
 /// \return The dataset without its shape, pixels and values. Fails if fewer than two classes remain, or if the training
 /// or the test set is empty.
-Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec);
+Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec,
+                             const LoadProgress& progress);
 
 /// Returns the samples of \p data that belong to \p split, which must not be Split::excluded.
 LabeledSamples& samplesIn(Dataset& data, Split split);

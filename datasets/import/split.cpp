@@ -22,14 +22,15 @@ struct SplitUnit {
 std::vector<SplitUnit> collectUnits(std::span<const Sample> samples, const PartNumbers& parts)
 {
     std::vector<SplitUnit> units;
-    std::map<std::uint32_t, std::size_t> unitOfPart;
+    std::vector<std::optional<std::size_t>> unitOfPart(samples.size());  // A part has the number of one of its samples.
     for (std::size_t i = 0; i < samples.size(); ++i) {
         if (samples[i].isUsable()) {
-            const auto [entry, isNewPart] = unitOfPart.try_emplace(parts[i], units.size());
-            if (isNewPart) {
+            std::optional<std::size_t>& unit = unitOfPart[parts[i]];
+            if (!unit) {
+                unit = units.size();
                 units.emplace_back();
             }
-            units[entry->second].samples.push_back(i);
+            units[*unit].samples.push_back(i);
         }
     }
     return units;
@@ -95,14 +96,19 @@ StratumBalancer::StratumBalancer(std::span<Sample> samples, std::span<const Spli
       m_side(side),
       m_stratumOf(samples.size())
 {
+    // The units are in random order, and going through the samples in theirs spares the cache.
+    std::vector<bool> isInUnit(samples.size());
     for (const SplitUnit& unit : units) {
         for (const std::size_t i : unit.samples) {
+            isInUnit[i] = true;
+        }
+    }
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (isInUnit[i]) {
             const std::string_view site = bySite ? std::string_view(samples[i].site) : std::string_view();
             m_stratumOf[i] = &m_strata[{site, samples[i].foundClass}];
             m_stratumOf[i]->size += 1.0;
-            if (samples[i].split == side) {
-                m_stratumOf[i]->heldOut += 1.0;
-            }
+            m_stratumOf[i]->heldOut += samples[i].split == side ? 1.0 : 0.0;
         }
     }
 }
@@ -127,7 +133,7 @@ template <class IsShort, class LacksTraining>
 void StratumBalancer::holdOutWhere(const IsShort& isShort, const LacksTraining& lacksTraining)
 {
     for (const SplitUnit& unit : m_units) {
-        if (m_samples[unit.samples.front()].split != m_side && touches(unit, isShort)) {
+        if (touches(unit, isShort) && m_samples[unit.samples.front()].split != m_side) {
             moveUnit(unit, m_side);
             if (touches(unit, lacksTraining)) {
                 moveUnit(unit, Split::training);

@@ -2,6 +2,7 @@
 #include "datasets/import/user_dataset.h"
 
 #include "datasets/folders/shared_parts.h"
+#include "datasets/images/sources/source.h"
 #include "datasets/import/class_labels.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/dataset_builder.h"
@@ -9,7 +10,6 @@
 #include "datasets/import/image_checks/image_warnings.h"
 #include "datasets/import/near_duplicates.h"
 #include "datasets/import/part_fields.h"
-#include "datasets/io/source.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/scenario/migrations.h"
 
@@ -89,8 +89,8 @@ std::string nameListOrDash(std::set<std::string> names)
 /// Adds the assumed classes and sites and the open questions to an error, because a wrong guess is its usual cause.
 Error withAssumptions(Error refusal, const ImportReport& report)
 {
-    if (refusal.message.text.starts_with("dataset.")) {
-        return refusal;  // It is about a setting of the user's.
+    if (refusal.message.text.starts_with("dataset.") || refusal.message.text == loadCancelled().message.text) {
+        return refusal;  // It is about a setting or a decision of the user's.
     }
     std::set<std::string> classes;
     std::set<std::string> sites;
@@ -122,7 +122,12 @@ Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progr
     if (!hasScan || inputsOf(spec) != inputsOf(m_scannedWith)) {
         GOSSIP_TRY(scanAnew(spec, progress));
     }
-    m_layout = m_images ? layoutOf(*m_images, *spec.import) : layoutOf(*m_tables, *spec.import);
+    if (m_images) {
+        m_layout = layoutOf(*m_images, *spec.import);
+        return {};
+    }
+    GOSSIP_TRY_ASSIGN(m_analyzed, analyzeTable(*m_tables, *spec.import, progressSubrange(progress, 0.4, 0.5)));
+    m_layout = layoutOf(*m_analyzed);
     return {};
 }
 
@@ -137,7 +142,7 @@ Result<void> UserSource::scanAnew(const DatasetSpec& spec, const LoadProgress& p
         GOSSIP_TRY_ASSIGN(m_images, scanImages(source, spec));
         addNewImages(*m_images, m_corrections);
     } else {
-        GOSSIP_TRY_ASSIGN(m_tables, scanTables(*source.tree, spec.import->text));
+        GOSSIP_TRY_ASSIGN(m_tables, scanTables(*source.tree, spec.import->text, progressSubrange(progress, 0.0, 0.4)));
     }
     m_unusedFiles = findUnusedFiles(source.tree->listing());
     m_scannedWith = spec;
@@ -187,11 +192,11 @@ ImportReport UserSource::reportOf(Manifest manifest, const DatasetSpec& spec) co
     return report;
 }
 
-Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const SamplePair> similar,
-                                           DatasetSpec spec) const
+Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const SamplePair> similar, DatasetSpec spec,
+                                           const LoadProgress& progress) const
 {
     const CorrectionCounts counts = applyCorrections(m_corrections, report, *spec.import);
-    Result<Dataset> data = buildDataset(report, similar, spec);
+    Result<Dataset> data = buildDataset(report, similar, spec, progress);
     if (data) {
         data->import.warnings.corrections = counts;
     }
@@ -217,7 +222,7 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
             return readWithLevelOfViews(spec, *level, progress);
         }
     }
-    Result<Dataset> data = buildCorrected(report, m_similar, spec);
+    Result<Dataset> data = buildCorrected(report, m_similar, spec, progressSubrange(progress, 1.0, 1.0));
     if (!data) {
         return withAssumptions(data.error(), report);
     }
@@ -240,15 +245,15 @@ Result<LoadedData> UserSource::readWithLevelOfViews(DatasetSpec spec, std::size_
     return loaded;
 }
 
-Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
+Result<LoadedData> UserSource::readTables(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    GOSSIP_TRY_ASSIGN(Manifest manifest, manifestOf(*m_tables, spec));
+    GOSSIP_TRY_ASSIGN(Manifest manifest, manifestOf(*m_analyzed, spec, progressSubrange(progress, 0.5, 0.7)));
     ImportReport report = reportOf(std::move(manifest), spec);
-    Result<Dataset> data = buildCorrected(report, {}, spec);
+    Result<Dataset> data = buildCorrected(report, {}, spec, progressSubrange(progress, 0.7, 0.85));
     if (!data) {
         return withAssumptions(data.error(), report);
     }
-    GOSSIP_TRY(encodeTable(*data, *m_tables, spec, report.samples));
+    GOSSIP_TRY(encodeTable(*data, *m_analyzed, spec, report.samples, progressSubrange(progress, 0.85, 1.0)));
     finishReport(report, data->import.hasGivenTest);
     return LoadedData{std::move(*data), std::move(report)};
 }
@@ -280,7 +285,7 @@ Result<LoadedData> UserSource::read(const DatasetSpec& spec, const LoadProgress&
     if (m_images) {
         return readImages(spec, progress);
     }
-    return readTables(spec);
+    return readTables(spec, progress);
 }
 
 bool UserSource::mixesTableFormats() const

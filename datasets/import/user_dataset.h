@@ -47,8 +47,9 @@ private:
     Result<LoadedData> readImages(const DatasetSpec& spec, const LoadProgress& progress);
     Result<LoadedData> readWithLevelOfViews(DatasetSpec spec, std::size_t level, const LoadProgress& progress);
     Result<LoadedData> readByEarlierRule(DatasetSpec spec, const LoadProgress& progress);
-    Result<LoadedData> readTables(const DatasetSpec& spec);
-    Result<Dataset> buildCorrected(ImportReport& report, std::span<const SamplePair> similar, DatasetSpec spec) const;
+    Result<LoadedData> readTables(const DatasetSpec& spec, const LoadProgress& progress);
+    Result<Dataset> buildCorrected(ImportReport& report, std::span<const SamplePair> similar, DatasetSpec spec,
+                                   const LoadProgress& progress) const;
     [[nodiscard]] ImportReport reportOf(Manifest manifest, const DatasetSpec& spec) const;
 
     Layout m_layout;
@@ -56,6 +57,7 @@ private:
     Corrections m_corrections;
     std::optional<ImageScan> m_images;
     std::optional<TableScan> m_tables;
+    std::optional<AnalyzedTable> m_analyzed;  ///< It points into m_tables.
     std::optional<DataWarning> m_unusedFiles;
     ImportSpec m_decodedWith;
     std::optional<DecodedImages> m_decoded;

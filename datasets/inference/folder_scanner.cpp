@@ -5,6 +5,7 @@
 #include "datasets/io/file_names.h"
 #include "engine/core/platform/file_handle.h"
 #include "engine/core/platform/junk_files.h"
+#include "engine/core/platform/system_info.h"
 
 #include <algorithm>
 #include <utility>
@@ -114,7 +115,7 @@ std::error_code FolderScanner::list(const std::string& name, bool isThorough)
             continue;
         }
         std::error_code vanished;
-        if (!entry->is_symlink(vanished) && entry->is_directory(vanished)) {
+        if (entry->is_directory(vanished) && !platform::isLink(entry->path())) {
             m_folders.try_emplace(name + own + '/');
         } else if (looksLikeImage(own)) {
             m_visitor(name + own, isThorough);

@@ -51,7 +51,7 @@ double zeroTailOf(std::span<const std::uint8_t> content)
 std::string readableName(const std::string& name)
 {
     std::vector<std::string> names{name};
-    normalizeNames(names, name);
+    normalizeNames(names);
     return names.front();
 }
 

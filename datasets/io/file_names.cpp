@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_names.h"
 
-#include "datasets/io/text_encoding.h"
 #include "datasets/io/unicode_normalization.h"
 #include "engine/core/platform/junk_files.h"
 #include "engine/core/text/ascii.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/core/text/text_encoding.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
@@ -24,7 +24,7 @@ std::string replaceNonAscii(std::string name)
 
 /// Converts the names that are not valid UTF-8. They are decoded as the lines of one text, because a single name is too
 /// short to reveal its encoding. If that fails, question marks replace their non-ASCII bytes.
-void decodeLegacyNames(std::vector<std::string>& names, const std::string& source)
+void decodeLegacyNames(std::vector<std::string>& names)
 {
     std::vector<std::string*> legacyNames;
     std::string lines;
@@ -38,15 +38,17 @@ void decodeLegacyNames(std::vector<std::string>& names, const std::string& sourc
     if (legacyNames.empty()) {
         return;
     }
-    const std::span bytes(reinterpret_cast<const std::uint8_t*>(lines.data()), lines.size());
-    const Result<std::string> decoded = decodeText(bytes, "auto", source);
-    if (!decoded || std::ranges::count(*decoded, '\n') != std::ssize(legacyNames)) {
+    Result<DecodedText> decoded = decodeText(lines);
+    if (!decoded) {  // A name, unlike a table, cannot be saved again.
+        decoded = decodeText(lines, "CP1252");
+    }
+    if (!decoded || std::ranges::count(decoded->text, '\n') != std::ssize(legacyNames)) {
         for (std::string* name : legacyNames) {
             *name = replaceNonAscii(*name);
         }
         return;
     }
-    std::string_view rest = *decoded;
+    std::string_view rest = decoded->text;
     for (std::string* name : legacyNames) {
         const std::size_t end = rest.find('\n');
         *name = rest.substr(0, end);
@@ -56,9 +58,9 @@ void decodeLegacyNames(std::vector<std::string>& names, const std::string& sourc
 
 }  // namespace
 
-void normalizeNames(std::vector<std::string>& names, const std::string& source)
+void normalizeNames(std::vector<std::string>& names)
 {
-    decodeLegacyNames(names, source);
+    decodeLegacyNames(names);
     for (std::string& name : names) {
         // With this limit nothing is cut off; the call replaces the control characters.
         name = truncateForDisplay(normalizeNfc(name), std::numeric_limits<std::size_t>::max());

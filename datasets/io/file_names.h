@@ -14,7 +14,7 @@ namespace gossip::datasets {
 
 /// Converts names of unknown encoding to the form in which they are displayed and compared: UTF-8, NFC, without control
 /// characters. The names come from one system, so the encoding is detected from all of them together.
-void normalizeNames(std::vector<std::string>& names, const std::string& source);
+void normalizeNames(std::vector<std::string>& names);
 
 /// Removes "." and empty components. Returns nullopt if the path leads out of the source or refers to a junk file.
 /// \param allowBackslashes  Whether backslashes in \p name are path separators.

@@ -78,7 +78,7 @@ Result<void> ListingBuilder::addFile(const std::string& path, std::uint64_t byte
     return {};
 }
 
-FileListing ListingBuilder::finish(const std::string& source, bool allowBackslashes)
+FileListing ListingBuilder::finish(bool allowBackslashes)
 {
     std::vector<std::string> names;
     names.reserve(m_entries.size());
@@ -86,7 +86,7 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
         names.push_back(std::move(found.name));
     }
     // Decoding comes first, because the second byte of a Shift_JIS character can equal a backslash.
-    normalizeNames(names, source);
+    normalizeNames(names);
     FileListing listing;
     listing.folderErrors = std::move(m_folderErrors);
     for (std::size_t i = 0; i < names.size(); ++i) {

@@ -76,9 +76,8 @@ public:
                          std::int64_t changeTime = 0);
     void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
     /// Normalizes and sorts the names and returns the listing.
-    /// \param source  Name of the source in error messages.
     /// \param allowBackslashes  Whether backslashes in names are path separators.
-    FileListing finish(const std::string& source, bool allowBackslashes = false);
+    FileListing finish(bool allowBackslashes = false);
 
 private:
     std::vector<TreeFile> m_entries;  ///< With their raw names.

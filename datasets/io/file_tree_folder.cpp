@@ -48,7 +48,12 @@ private:
         const fs::path real = fs::canonical(m_root / folder, failure);
         // A link to an ancestor folder would cause endless recursion.
         const bool isCycle = std::find(m_ancestors.begin(), m_ancestors.end(), real) != m_ancestors.end();
-        if (isCycle || m_ancestors.size() >= kMaxFolderDepth) {
+        if (isCycle) {
+            return {};
+        }
+        if (m_ancestors.size() > kMaxFolderDepth) {
+            builder.addFolderError({GOSSIP_TEXT("The folder %1 is not read, because it exceeds the limit of %2 levels"),
+                                    {folder.string(), std::to_string(kMaxFolderDepth)}});
             return {};
         }
         fs::directory_iterator entries(m_root / folder, failure);
@@ -136,14 +141,14 @@ Result<std::unique_ptr<FileTree>> openFolderTree(const std::string& path, const 
     FolderWalker walk(path, progress);
     GOSSIP_TRY(walk.run());
     return std::unique_ptr<FileTree>(
-        std::make_unique<FolderTree>(path, std::move(walk.filePaths), walk.builder.finish(path)));
+        std::make_unique<FolderTree>(path, std::move(walk.filePaths), walk.builder.finish()));
 }
 
 std::unique_ptr<FileTree> openSingleFile(const std::string& folder, const std::string& file)
 {
     const fs::path path = fs::path(folder) / file;
     std::vector<std::string> name{file};
-    normalizeNames(name, path.string());
+    normalizeNames(name);
     std::error_code vanished;  // Reading the file reports it.
     FileListing listing;
     listing.files.push_back(

@@ -88,7 +88,7 @@ Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const Loa
             GOSSIP_TRY(builder.addFile(next->path, next->size, next->modifiedNs, entry, changeTime));
         }
     }
-    return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));
+    return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish()));
 }
 
 }  // namespace gossip::datasets

@@ -57,7 +57,7 @@ Result<std::unique_ptr<FileTree>> openZipTree(const std::string& path)
         GOSSIP_TRY(builder.addFile(std::string(entry.name), entry.size, modifiedNs, i));
     }
     return std::unique_ptr<FileTree>(
-        std::make_unique<ZipTree>(path, std::move(archive), builder.finish(path, /*allowBackslashes=*/true)));
+        std::make_unique<ZipTree>(path, std::move(archive), builder.finish(/*allowBackslashes=*/true)));
 }
 
 }  // namespace gossip::datasets

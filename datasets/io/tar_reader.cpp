@@ -3,6 +3,7 @@
 
 #include "datasets/io/byte_source.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/text/format.h"
 
 #include <archive.h>
 #include <archive_entry.h>
@@ -66,8 +67,10 @@ struct TarReader::Impl {
 
     Error tooLarge() const
     {
-        return error(GOSSIP_TEXT("%1 is far too large for a dataset of this kind; it is damaged or the wrong file"),
-                     {path});
+        return error(
+            GOSSIP_TEXT(
+                "%1 is far too large for a dataset of this kind, whose limit is %2; it is damaged or the wrong file"),
+            {path, formatBytes(double(limits.content))});
     }
 
     /// Counts an entry of \p size bytes toward the limits, and fails if it exceeds them.
@@ -75,7 +78,11 @@ struct TarReader::Impl {
     {
         ++entries;
         // The size is untrusted, so compare it before adding it to avoid overflow.
-        if (entries > limits.entries || size < 0 || size > limits.content - content) {
+        if (entries > limits.entries) {
+            return error(GOSSIP_TEXT("%1 exceeds the limit of %2 files; it is damaged or the wrong file"),
+                         {path, formatCount(limits.entries)});
+        }
+        if (size < 0 || size > limits.content - content) {
             return tooLarge();
         }
         content += size;
@@ -91,7 +98,8 @@ struct TarReader::Impl {
                 return {};
             }
         }
-        return tooLarge();
+        return error(GOSSIP_TEXT("%1 has more than %2 after its end; it is damaged or the wrong file"),
+                     {path, formatBytes(kMaxTarPaddingBytes)});
     }
 };
 

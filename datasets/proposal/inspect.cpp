@@ -5,6 +5,7 @@
 #include "datasets/catalog/load_with_report.h"
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
+#include "datasets/io/file_names.h"
 #include "datasets/proposal/import_assumptions.h"
 #include "datasets/proposal/model_decision.h"
 #include "engine/core/spec/import_spec.h"
@@ -109,7 +110,9 @@ Result<void> refuseUnusedImportSettings(const DatasetSpec& spec, const datasets:
             // To say that there is no such column, or to turn something off, is true of these data as well.
             const std::string value = fieldValue(scenario, key);
             const bool isDenial = value == '"' + std::string(kNone) + '"' || value == R"("no")";
-            if (!isDenial) {
+            // Versions 3 and 4 wrote this default into every scenario that they stored.
+            const bool isStoredDefault = key == "dataset.import.header_row" && value == "1";
+            if (!isDenial && !isStoredDefault) {
                 return Error{UnusedSetting{key, {settings.reason, {}}}.text()};
             }
         }
@@ -128,23 +131,27 @@ datasets::ImportResult resultOf(datasets::LoadedData loaded)
 
 }  // namespace
 
-Result<datasets::ImportResult> Importer::inspect(const Scenario& scenario, const datasets::LoadProgress& progress,
+Result<datasets::ImportResult> Importer::inspect(const Scenario& asked, const datasets::LoadProgress& progress,
                                                  datasets::ValidationPolicy policy)
 {
     if (!m_source) {
         m_source = std::make_shared<datasets::UserSource>();
+    }
+    Scenario scenario = asked;
+    const bool proposesShare = policy == datasets::ValidationPolicy::proposed;
+    if (proposesShare && scenario.dataset.trainLimit == 0 && datasets::looksLikeTable(scenario.dataset.path)) {
+        scenario.dataset.split.validationShare = datasets::kValidationShare;  // Then only small tables are read twice.
     }
     Result<datasets::LoadedData> loaded = datasets::loadWithReport(scenario.dataset, *m_source, progress);
     m_layout = m_source->takeLayout();
     GOSSIP_TRY(loaded);
     GOSSIP_TRY(refuseUnusedImportSettings(scenario.dataset, *loaded, *m_source));
     const double share = datasets::proposedValidationShare(loaded->report);
-    if (policy == datasets::ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
+    if (proposesShare && share != scenario.dataset.split.validationShare) {
         *loaded = {};  // Free the first copy; two may not fit into memory.
-        Scenario next = scenario;
-        next.dataset.split.validationShare = share;
+        scenario.dataset.split.validationShare = share;
         // This call has the default policy, so it does not load a third time.
-        return inspect(next, progress);
+        return inspect(scenario, progress);
     }
     datasets::ImportResult result = resultOf(std::move(*loaded));
     datasets::ImportReport& report = result.report;

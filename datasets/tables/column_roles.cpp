@@ -51,16 +51,16 @@ public:
         }
     }
 
-    ColumnRoles choose()
+    Result<ColumnRoles> choose(const LoadProgress& progress)
     {
-        summarize(/*label=*/std::nullopt);
+        GOSSIP_TRY(summarize(/*label=*/std::nullopt, progressSubrange(progress, 0.0, 0.5)));
         applySettings();
         leaveOutRemarks();
         proposeSplit();
         proposeSite();
         proposeLabel();
         // Rows without a class, such as units and footers, must not decide what a column holds.
-        summarize(m_roles.find(Role::label));
+        GOSSIP_TRY(summarize(m_roles.find(Role::label), progressSubrange(progress, 0.5, 1.0)));
         propose(m_options.partColumn, Role::part, [this](std::size_t column) { return isLot(column); });
         proposeProduct();
         proposePart();
@@ -128,7 +128,7 @@ private:
     std::optional<std::size_t> propose(const std::string& setting, Role role,
                                        const std::function<bool(std::size_t)>& fits);
     /// Summarizes the columns over the rows that have no problem and, if \p label is given, a class in that column.
-    void summarize(std::optional<std::size_t> label);
+    Result<void> summarize(std::optional<std::size_t> label, const LoadProgress& progress);
     void applySettings();
     void leaveOutRemarks();
     void proposeSplit();
@@ -148,7 +148,7 @@ private:
     ColumnRoles m_roles;
 };
 
-void RoleChooser::summarize(std::optional<std::size_t> label)
+Result<void> RoleChooser::summarize(std::optional<std::size_t> label, const LoadProgress& progress)
 {
     m_used.clear();
     for (std::size_t row = 0; row < m_rows.count(); ++row) {
@@ -160,12 +160,14 @@ void RoleChooser::summarize(std::optional<std::size_t> label)
     // The second call can only drop rows. If it still uses all of them, so did the first.
     const bool isUpToDate = !m_cells.empty() && m_used.size() == m_rows.count();
     if (isUpToDate) {
-        return;
+        return {};
     }
     m_cells.clear();
     for (std::size_t column = 0; column < m_rows.columns().size(); ++column) {
+        GOSSIP_TRY(reportProgress(progress, double(column) / double(m_rows.columns().size())));
         m_cells.push_back(summarizeCells(m_rows, m_used, column));
     }
+    return {};
 }
 
 void RoleChooser::applySettings()
@@ -376,9 +378,9 @@ bool RoleChooser::followsTheClass(std::size_t column) const
 {
     // Without a class column, the column is compared with itself, and the result is true.
     const std::size_t label = m_roles.find(Role::label).value_or(column);
-    std::set<std::array<std::string_view, 2>> valueClassPairs;
+    std::set<std::array<TableColumn::Code, 2>> valueClassPairs;
     for (const std::size_t row : m_used) {
-        valueClassPairs.insert({m_rows.cell(row, column), m_rows.cell(row, label)});
+        valueClassPairs.insert({m_rows.code(row, column), m_rows.code(row, label)});
     }
     return 4 * valueClassPairs.size() <= 5 * m_cells[column].distinct;  // At most 1.25 classes per value.
 }
@@ -644,9 +646,9 @@ std::vector<std::size_t> ColumnRoles::features(const ImportSpec& options) const
     return indices;
 }
 
-ColumnRoles chooseColumnRoles(const TableRows& rows, const ImportSpec& options)
+Result<ColumnRoles> chooseColumnRoles(const TableRows& rows, const ImportSpec& options, const LoadProgress& progress)
 {
-    return RoleChooser(rows, options).choose();
+    return RoleChooser(rows, options).choose(progress);
 }
 
 Result<void> checkColumnRoles(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options)

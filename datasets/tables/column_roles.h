@@ -43,8 +43,8 @@ struct ColumnRoles {
     [[nodiscard]] std::vector<std::size_t> features(const ImportSpec& options) const;
 };
 
-/// Applies the rules above. Settings that name no column of the table are ignored.
-ColumnRoles chooseColumnRoles(const TableRows& rows, const ImportSpec& options);
+/// Applies the rules above. Settings that name no column of the table are ignored. Fails only if it is canceled.
+Result<ColumnRoles> chooseColumnRoles(const TableRows& rows, const ImportSpec& options, const LoadProgress& progress);
 
 /// Fails if a setting names no column or one column has two roles, or if there is no class column or no feature.
 Result<void> checkColumnRoles(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options);

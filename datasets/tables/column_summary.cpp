@@ -13,7 +13,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <numeric>
 #include <set>
 #include <string>
 #include <unordered_map>
@@ -141,16 +140,13 @@ bool isAmountPattern(std::string_view pattern)
     return hasFraction || isPlainUnit;
 }
 
-/// Counts a cell that holds a plain number.
+/// Counts a cell that holds a number.
 /// \param previous  The number before it in the column, or NaN if it is the first.
-void countNumberCell(CellSummary& summary, double number, double previous, bool isNewValue)
+void countNumberCell(CellSummary& summary, double number, double previous)
 {
     ++summary.numbers;
     if (isNumericDate(number)) {
         ++summary.numericDates;
-    }
-    if (isNewValue) {
-        ++summary.distinctAmounts;
     }
     if (number > previous) {
         ++summary.rises;
@@ -163,47 +159,43 @@ void countNumberCell(CellSummary& summary, double number, double previous, bool 
     }
 }
 
-void countTextCell(CellSummary& summary, std::string_view cell, bool isNewValue)
+/// One distinct value of a column.
+struct CountedValue {
+    std::string_view text;
+    std::size_t count = 0;
+    bool isBlank = false;
+    bool isDate = false;
+};
+
+/// Examines a value at its first cell.
+CountedValue examineValue(CellSummary& summary, std::string_view cell, bool isNumber)
 {
-    const std::string pattern = digitPatternOf(cell);
-    if (isDatePattern(pattern)) {
-        ++summary.dates;
-    } else if (isNewValue && isAmountPattern(pattern)) {
+    CountedValue value{.text = cell, .isBlank = !isNumber && isBlank(cell)};
+    if (isNumber) {
         ++summary.distinctAmounts;
+    } else if (!value.isBlank) {
+        const std::string pattern = digitPatternOf(cell);
+        value.isDate = isDatePattern(pattern);
+        summary.distinctAmounts += std::size_t(!value.isDate && isAmountPattern(pattern));
     }
+    return value;
 }
 
-using CellCounts = std::unordered_map<std::string_view, std::size_t>;  ///< How often each value occurs.
-
-std::set<std::string_view> valuesCountedIn(const CellCounts& counts)
+/// \param values  Those that occur and are not blank.
+void countDistinctValues(CellSummary& summary, std::vector<CountedValue> values)
 {
-    std::set<std::string_view> values;
-    for (const auto& [value, count] : counts) {
-        values.insert(value);
-    }
-    return values;
-}
-
-std::size_t countCellsWithSplitNames(const CellCounts& counts)
-{
-    std::size_t cells = 0;
-    for (const auto& [value, count] : counts) {
-        if (splitFromName(value)) {
-            cells += count;
+    summary.distinct = values.size();
+    const std::size_t frequent = std::min(values.size(), kMaxCategories);
+    std::ranges::nth_element(values, values.begin() + std::ptrdiff_t(frequent), std::greater(), &CountedValue::count);
+    std::set<std::string_view> texts;
+    for (const CountedValue& value : std::span(values).first(frequent)) {
+        summary.inCategories += value.count;
+        if (values.size() <= kMaxCategories) {
+            summary.splitNames += splitFromName(value.text) ? value.count : 0;
+            texts.insert(value.text);
         }
     }
-    return cells;
-}
-
-std::size_t countCellsWithFrequentValues(const CellCounts& counts)
-{
-    std::vector<std::size_t> sizes;
-    for (const auto& [value, count] : counts) {
-        sizes.push_back(count);
-    }
-    std::ranges::sort(sizes, std::greater<>());
-    sizes.resize(kMaxCategories);
-    return std::accumulate(sizes.begin(), sizes.end(), std::size_t{0});
+    summary.hasVerdicts = holdsBothVerdicts(texts);
 }
 
 }  // namespace
@@ -248,34 +240,28 @@ bool CellSummary::isRowCounter() const
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column)
 {
     CellSummary summary;
-    CellCounts counts;
+    std::vector<CountedValue> values(rows.codeCount(column));
     double previous = std::nan("");
-    std::string_view previousCell;
+    const CountedValue* previousValue = nullptr;
     for (const std::size_t row : used) {
-        const std::string_view cell = rows.cell(row, column);
-        if (isBlank(cell)) {
+        CountedValue& value = values[rows.code(row, column)];
+        const std::optional<double> number = rows.number(row, column);
+        if (value.count == 0) {
+            value = examineValue(summary, rows.cell(row, column), number.has_value());
+        }
+        ++value.count;
+        if (value.isBlank) {
             continue;
         }
         ++summary.filled;
-        if (cell != previousCell) {
-            ++summary.runs;
-        }
-        previousCell = cell;
-        const std::size_t occurrences = ++counts[cell];
-        const bool isNewValue = occurrences == 1;
-        if (const std::optional<double> number = rows.number(row, column)) {
-            countNumberCell(summary, *number, previous, isNewValue);
-            previous = *number;
-        } else {
-            countTextCell(summary, cell, isNewValue);
+        summary.runs += std::size_t(std::exchange(previousValue, &value) != &value);
+        summary.dates += std::size_t(value.isDate);
+        if (number) {
+            countNumberCell(summary, *number, std::exchange(previous, *number));
         }
     }
-    summary.distinct = counts.size();
-    if (counts.size() <= kMaxCategories) {
-        summary.splitNames = countCellsWithSplitNames(counts);
-        summary.hasVerdicts = holdsBothVerdicts(valuesCountedIn(counts));
-    }
-    summary.inCategories = countCellsWithFrequentValues(counts);
+    std::erase_if(values, [](const CountedValue& value) { return value.count == 0 || value.isBlank; });
+    countDistinctValues(summary, std::move(values));
     return summary;
 }
 
@@ -287,7 +273,7 @@ double varianceWithin(const TableRows& rows, std::span<const std::size_t> used, 
         double count = 0.0;
         double mean = 0.0;
     };
-    std::unordered_map<std::string, Group> groups;
+    std::unordered_map<std::size_t, Group> groups;
     double sumOfSquares = 0.0;
     double degreesOfFreedom = 0.0;
     for (const std::size_t row : used) {
@@ -295,10 +281,9 @@ double varianceWithin(const TableRows& rows, std::span<const std::size_t> used, 
         if (!number || isErrorCode(*number)) {
             continue;
         }
-        std::string key;
+        std::size_t key = 0;
         for (const std::size_t each : groupColumns) {
-            key += rows.cell(row, each);
-            key += '\n';
+            key = key * rows.codeCount(each) + rows.code(row, each);
         }
         // This is Welford's update. The first row of each group only determines its mean.
         Group& group = groups[key];

@@ -27,8 +27,8 @@ struct CellSummary {
     std::size_t filled = 0;
     std::size_t distinct = 0;
     std::size_t inCategories = 0;  ///< The cells that have one of the kMaxCategories most frequent values.
-    std::size_t numbers = 0;       ///< Plain numbers.
-    /// The distinct values that are plain or nearly plain numbers, such as "49.7 mm", ">64" or "1,152".
+    std::size_t numbers = 0;       ///< See CsvTable::number().
+    /// The distinct values that are numbers or nearly so, such as "49.7 mm" or ">64".
     std::size_t distinctAmounts = 0;
     std::size_t dates = 0;         ///< Dates and times of day.
     std::size_t numericDates = 0;  ///< The numbers that can be read as a date, such as 19910108.
@@ -39,7 +39,7 @@ struct CellSummary {
     bool hasFractions = false;
     bool hasVerdicts = false;  ///< See holdsBothVerdicts().
 
-    /// Returns true if most cells are plain numbers, or if the column has many amounts and little else.
+    /// Returns true if most cells are numbers, or if the column has many amounts and little else.
     [[nodiscard]] bool isNumeric() const;
     /// Returns true for text whose values hardly repeat, such as serial numbers and comments.
     [[nodiscard]] bool isFreeText() const;
@@ -55,8 +55,8 @@ struct CellSummary {
 /// \param used  The rows to look at, in ascending order.
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column);
 
-/// Returns the variance of the numbers in \p column among the rows that agree in all \p groupColumns, or NaN if there
-/// are too few such rows to tell. Error codes are skipped.
+/// Returns the variance of the numbers in \p column among the rows that agree in up to two \p groupColumns, or NaN if
+/// there are too few such rows to tell. Error codes are skipped.
 double varianceWithin(const TableRows& rows, std::span<const std::size_t> used, std::size_t column,
                       const std::vector<std::size_t>& groupColumns);
 

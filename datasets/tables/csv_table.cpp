@@ -1,250 +1,234 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/csv_table.h"
 
-#include "datasets/io/file_kind.h"
-#include "datasets/io/text_encoding.h"
-#include "datasets/tables/formats/text_grid.h"
-#include "datasets/tables/formats/workbook.h"
-#include "engine/core/inflate.h"
+#include "datasets/tables/cell_numbers.h"
+#include "datasets/tables/decimal_sign.h"
 #include "engine/core/list_search.h"
 #include "engine/core/text/ascii.h"
-#include "engine/core/text/csv_header.h"
-#include "engine/core/text/string_utils.h"
-#include "engine/core/text/utf8.h"
+#include "engine/core/text/class_names.h"
 
 #include <algorithm>
-#include <cmath>
-#include <map>
+#include <array>
+#include <ranges>
 #include <utility>
 
 namespace gossip::datasets {
 
 namespace {
 
-std::vector<std::string> columnNamesIn(const CellGrid& grid, std::size_t header)
+/// \param uses  Counts how often each name has been asked for.
+std::string uniqueColumnName(std::string_view heading, std::size_t column, std::map<std::string, int>& uses)
 {
-    // Spreadsheets leave trailing separators, so an unnamed last column counts only if it has cells.
-    std::size_t widest = 0;
-    for (std::size_t row = header; row < grid.rowCount(); ++row) {
-        widest = std::max(widest, grid.filledCount(row));
+    const std::string plain = heading.empty() ? "column " + std::to_string(column + 1) : std::string(heading);
+    std::string name = plain;
+    while (uses.contains(name)) {
+        const int copy = ++uses[plain];
+        name = plain + " (" + std::to_string(copy) + ")";
     }
-    std::vector<std::string> names;
-    std::map<std::string, int> uses;
-    for (std::size_t column = 0; column < std::min(widest, grid.writtenCount(header)); ++column) {
-        const std::string_view cell = grid.cell(header, column);
-        std::string plain(cell);
-        if (plain.empty()) {
-            plain = "column " + std::to_string(column + 1);
-        }
-        std::string name = plain;
-        while (uses.contains(name)) {
-            const int copy = ++uses[plain];
-            name = plain + " (" + std::to_string(copy) + ")";
-        }
-        uses[name] = 1;
-        names.push_back(std::move(name));
-    }
-    return names;
+    uses[name] = 1;
+    return name;
 }
 
-std::vector<std::vector<std::string>> previewOfGrid(const CellGrid& grid, int headerRow)
+/// Words such as "average" can also be categories, so they are only a `statistic`.
+enum class SummaryWord { none, statistic, total };
+
+SummaryWord summaryWordIn(std::string_view cell)
 {
-    constexpr int kRowsBelowHeader = 30;
-    const auto last = std::size_t(std::max(headerRow, 1) + kRowsBelowHeader);
-    std::vector<std::vector<std::string>> rows;
-    for (std::size_t row = 0; row < grid.rowCount() && grid.number(row) <= last; ++row) {
-        rows.resize(grid.number(row));  // The preview has the empty rows too.
-        for (std::size_t column = 0; column < grid.filledCount(row); ++column) {
-            rows.back().emplace_back(grid.cell(row, column));
-        }
+    constexpr std::size_t kMaxBytes = 100;
+    static constexpr auto kTotals = std::to_array<std::string_view>({"subtotal", "grandtotal", "合計", "小計", "総計"});
+    static constexpr auto kStatistics = std::to_array<std::string_view>(
+        {"total",   "totals", "sum",   "count", "average", "avg",    "mean", "median", "min",    "max",    "minimum",
+         "maximum", "std",    "stdev", "計",    "平均",    "平均値", "最小", "最大",   "最小値", "最大値", "標準偏差"});
+    if (cell.empty() || cell.size() > kMaxBytes || isAsciiDigit(cell.front()) || cell.front() == '-') {
+        return SummaryWord::none;
     }
-    return rows;
+    std::string word = foldCaseAndWidth(cell);
+    word.erase(std::min(word.find(':'), word.size()));
+    std::erase(word, ' ');  // Japanese headings are spaced out, as in 合 計.
+    if (std::ranges::contains(kTotals, word)) {
+        return SummaryWord::total;
+    }
+    return std::ranges::contains(kStatistics, word) ? SummaryWord::statistic : SummaryWord::none;
 }
 
-/// Counts the cells that are numbers with one decimal sign.
-struct FractionCount {
-    std::size_t all = 0;
-    std::size_t likeThousands = 0;  ///< Such as 1,152, but not 0,152 or 1,15.
-};
-
-/// Returns true if the decimal sign in a plain number could also be a thousands separator.
-bool looksLikeThousands(std::string_view number, std::string_view decimal)
+bool isDittoMark(std::string_view cell)
 {
-    number.remove_prefix(number.find_first_not_of("+-"));
-    const std::size_t sign = number.find(decimal);
-    const std::string_view before = number.substr(0, sign);
-    const std::string_view after = number.substr(sign + 1);
-    const bool hasLeadingGroup = !before.empty() && before.size() <= 3 && before.front() != '0';
-    return hasLeadingGroup && after.size() == 3 && std::ranges::all_of(after, isAsciiDigit);
-}
-
-FractionCount countFractions(const CsvTable& table, std::string_view decimal)
-{
-    FractionCount count;
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        for (std::size_t column = 0; column < table.columns.size(); ++column) {
-            const std::string_view cell = table.cell(row, column);
-            if (cell.find(decimal) == std::string_view::npos || !parsePlainNumber(cell, decimal)) {
-                continue;
-            }
-            ++count.all;
-            if (looksLikeThousands(cell, decimal)) {
-                ++count.likeThousands;
-            }
-        }
-    }
-    return count;
-}
-
-Result<CsvTable> readSheetTable(std::span<const std::uint8_t> bytes, const std::string& source,
-                                const TextFormat& options)
-{
-    GOSSIP_TRY_ASSIGN(Worksheet sheet, readWorkbook(bytes, source, options.sheet));
-    CsvTable table(
-        std::move(sheet.cells),
-        {.encoding = "UTF-8", .separator = ",", .decimal = ".", .headerRow = options.headerRow, .sheet = sheet.name});
-    table.sheets = std::move(sheet.visibleSheets);
-    return table;
-}
-
-Result<CsvTable> readTextTable(std::span<const std::uint8_t> bytes, const std::string& source, TextFormat format)
-{
-    const std::string_view raw(reinterpret_cast<const char*>(bytes.data()), bytes.size());
-    if (raw.find('\0') != std::string_view::npos) {
-        return error(GOSSIP_TEXT("%1 is not text in UTF-8 or CP932. Save the table as \"CSV UTF-8\""), {source});
-    }
-    if (format.encoding == "auto") {
-        const bool isUtf8 = raw.starts_with(kByteOrderMark) || validUtf8Length(raw) == raw.size();
-        format.encoding = isUtf8 ? "UTF-8" : "CP932";
-        if (!isUtf8 && scoreAsJapanese(bytes) < 0) {
-            return error(
-                GOSSIP_TEXT("%1 is not UTF-8 and does not look like Japanese in CP932. Save it as \"CSV UTF-8\", or "
-                            "set dataset.import.encoding to CP932 if it is Japanese"),
-                {source});
-        }
-    }
-    GOSSIP_TRY_ASSIGN(const std::string text, decodeText(bytes, format.encoding, source));
-    if (format.separator == "auto") {
-        format.separator = proposeSeparator(text, format.headerRow);
-    }
-    GOSSIP_TRY_ASSIGN(CellGrid grid, splitIntoCells(text, format.separator, source));
-    format.sheet.clear();
-    CsvTable table(std::move(grid), format);
-    if (format.decimal == "auto") {
-        const bool hasMoreCommas = countFractions(table, ",").all > countFractions(table, ".").all;
-        table.format.decimal = hasMoreCommas ? "," : ".";
-    }
-    return table;
-}
-
-Result<CsvTable> readUnpackedTable(std::span<const std::uint8_t> bytes, const std::string& source,
-                                   const TextFormat& options)
-{
-    if (const std::optional<Error> refusal = refusalOfContent(bytes, source)) {
-        return *refusal;
-    }
-    if (bytes.size() > kMaxCsvBytes) {
-        return tableTooLargeError(source);
-    }
-    const bool isZip =
-        std::string_view(reinterpret_cast<const char*>(bytes.data()), bytes.size()).starts_with("PK\3\4");
-    if (isZip) {
-        return readSheetTable(bytes, source, options);
-    }
-    return readTextTable(bytes, source, options);
-}
-
-Result<CsvTable> readPossiblyGzippedTable(std::span<const std::uint8_t> bytes, const std::string& source,
-                                          const TextFormat& options)
-{
-    const bool isGzip = bytes.size() > 1 && bytes[0] == 0x1F && bytes[1] == 0x8B;
-    if (!isGzip) {
-        return readUnpackedTable(bytes, source, options);
-    }
-    const auto unpacked = inflateAll(bytes, kMaxCsvBytes);
-    if (!unpacked) {
-        return error(GOSSIP_TEXT("%1: its gzip data is damaged or truncated, or holds more than %2 MB"),
-                     {source, std::to_string(kMaxCsvBytes >> 20U)});
-    }
-    return readUnpackedTable(*unpacked, source, options);
+    static constexpr auto kMarks = std::to_array<std::string_view>(
+        {"〃", "同上", "上に同じ", "々", "仝", "\"", "”", "“", "″", "＂", "''", "ditto", "Ditto"});
+    return !cell.empty() && !isAsciiDigit(cell.front()) && std::ranges::contains(kMarks, cell);
 }
 
 }  // namespace
 
-CsvTable::CsvTable(CellGrid grid, TextFormat textFormat) : format(std::move(textFormat)), m_grid(std::move(grid))
+Result<CsvTable> CsvTable::fromGrid(const CellGrid& grid, const TableHeader& header, TextFormat format,
+                                    const std::string& usualDecimal, const LoadProgress& progress)
 {
-    preview = previewOfGrid(m_grid, format.headerRow);
-    while (m_firstRow < m_grid.rowCount() && std::cmp_less(m_grid.number(m_firstRow), format.headerRow)) {
-        ++m_firstRow;
+    CsvTable table;
+    table.format = std::move(format);
+    if (header.row < grid.rowCount()) {
+        table.format.headerRow = int(grid.number(header.row));
     }
-    if (m_firstRow < m_grid.rowCount()) {
-        format.headerRow = int(m_grid.number(m_firstRow));
-        columns = columnNamesIn(m_grid, m_firstRow);
-        ++m_firstRow;
+    table.format.headerRow = std::max(table.format.headerRow, 1);
+    for (std::size_t row = header.row + 1; row < grid.rowCount(); ++row) {
+        table.m_rows.push_back({.number = std::uint32_t(grid.number(row)),
+                                .written = std::uint16_t(grid.writtenCount(row)),
+                                .filled = std::uint16_t(grid.filledCount(row))});
+    }
+    if (table.rowCount() * header.headings.size() > kMaxCsvCells) {
+        return tooManyCellsError(table.rowNumber(kMaxCsvCells / header.headings.size()));
+    }
+    std::map<std::string, int> uses;
+    std::vector<std::string_view> cells(table.rowCount());
+    for (std::size_t column = 0; column < header.headings.size(); ++column) {
+        GOSSIP_TRY(reportProgress(progress, 0.5 * double(column) / double(header.headings.size())));
+        for (std::size_t row = 0; row < cells.size(); ++row) {
+            cells[row] = grid.cell(header.row + 1 + row, column);
+        }
+        TableColumn values(cells);
+        if (values.codeCount() > 1 || !header.headings[column].empty()) {
+            table.columns.push_back(uniqueColumnName(header.headings[column], column, uses));
+            table.m_columns.push_back(std::move(values));
+            table.m_width = column + 1;
+        }
+    }
+    table.findSummaryRows();
+    for (TableColumn& column : table.m_columns) {
+        table.replaceDittoMarks(column);
+    }
+    GOSSIP_TRY(table.readNumbers(usualDecimal, progressSubrange(progress, 0.5, 1.0)));
+    table.makePreview(grid, header.row);
+    return table;
+}
+
+/// A statistic counts only in the last rows, and only if its column does not have the word earlier. A printed record
+/// repeats its header on every page.
+void CsvTable::findSummaryRows()
+{
+    constexpr std::size_t kFooterRows = 10;
+    for (const auto& [index, column] : std::views::enumerate(m_columns)) {
+        std::vector<SummaryWord> words;
+        for (TableColumn::Code code = 0; code < column.codeCount(); ++code) {
+            words.push_back(summaryWordIn(column.text(code)));
+        }
+        for (std::size_t row = 0; row < rowCount(); ++row) {
+            SummaryWord& word = words[column.codeOf(row)];
+            const bool isInFooter = row + kFooterRows >= rowCount();
+            if (word == SummaryWord::total ||
+                (std::exchange(word, SummaryWord::none) != SummaryWord::none && isInFooter)) {
+                m_summaryCells.emplace(row, index);
+            }
+        }
+    }
+    for (std::size_t row = 0; row < rowCount() && columns.size() > 1; ++row) {
+        const auto hasItsName = [&](std::size_t index) { return cell(row, index) == columns[index]; };
+        const auto all = std::views::iota(0UZ, columns.size());
+        if (std::ranges::all_of(all, hasItsName) && !parseShownNumber(columns.front(), '.')) {
+            m_summaryCells.emplace(row, 0);
+        }
     }
 }
 
-std::string_view CsvTable::cell(std::size_t row, std::size_t column) const
+/// A mark refers to the last value of a sample, and so passes over a subtotal. One without such a value becomes empty.
+void CsvTable::replaceDittoMarks(TableColumn& column) const
 {
-    return m_grid.cell(m_firstRow + row, column);
+    std::vector<bool> isMark;
+    for (TableColumn::Code code = 0; code < column.codeCount(); ++code) {
+        isMark.push_back(isDittoMark(column.text(code)));
+    }
+    if (!std::ranges::contains(isMark, true)) {
+        return;
+    }
+    TableColumn::Code above = TableColumn::kEmpty;
+    for (std::size_t row = 0; row < rowCount(); ++row) {
+        const TableColumn::Code code = column.codeOf(row);
+        if (isMark[code]) {
+            column.setCode(row, above);
+        } else if (code != TableColumn::kEmpty && !summaryCellOf(row)) {
+            above = code;
+        }
+    }
+}
+
+Result<void> CsvTable::readNumbers(const std::string& usualDecimal, const LoadProgress& progress)
+{
+    const auto shareOf = [this](std::ptrdiff_t column) { return 0.5 * double(column) / double(columns.size()); };
+    DecimalEvidence evidence(format.separator == ";");
+    const bool isProposed = format.decimal == "auto";
+    if (isProposed) {
+        for (const auto& [index, column] : std::views::enumerate(m_columns)) {
+            GOSSIP_TRY(reportProgress(progress, shareOf(index)));
+            evidence.add(column);
+        }
+        ambiguousNumber = evidence.ambiguousNumber();
+        const bool takesUsualSign = !ambiguousNumber.empty() && !usualDecimal.empty();
+        format.decimal = takesUsualSign ? usualDecimal : std::string(1, evidence.sign());
+    }
+    // A sign that the user has chosen, or will be asked about, holds for every number.
+    const bool isGuessed = (isProposed && ambiguousNumber.empty()) || !format.sheet.empty();
+    const char sign = format.decimal.front();
+    for (const auto& [index, column] : std::views::enumerate(m_columns)) {
+        GOSSIP_TRY(reportProgress(progress, 0.5 + shareOf(index)));
+        column.setNumbers(isGuessed ? evidence.certainNumbersOf(column, sign)
+                                    : DecimalEvidence::numbersOf(column, sign));
+    }
+    return {};
+}
+
+/// The rows above the header do not belong to the columns, so their cells are moved together.
+void CsvTable::makePreview(const CellGrid& grid, std::size_t header)
+{
+    constexpr std::size_t kRowsBelowHeader = 30;
+    const std::size_t last = std::size_t(format.headerRow) + kRowsBelowHeader;
+    const auto rowWith = [this](std::size_t number) -> std::vector<std::string>& {
+        preview.resize(number);  // The preview has the empty rows too.
+        return preview.back();
+    };
+    for (std::size_t row = 0; row < std::min(header, grid.rowCount()); ++row) {
+        for (std::size_t column = 0; column < grid.filledCount(row); ++column) {
+            if (!grid.cell(row, column).empty()) {
+                rowWith(grid.number(row)).emplace_back(grid.cell(row, column));
+            }
+        }
+    }
+    if (header < grid.rowCount()) {
+        rowWith(grid.number(header)) = columns;
+    }
+    for (std::size_t row = 0; row < rowCount() && rowNumber(row) <= last; ++row) {
+        for (std::size_t column = 0; column < columns.size(); ++column) {
+            rowWith(rowNumber(row)).emplace_back(cell(row, column));
+        }
+        // The cells beyond the header show that it is the wrong row.
+        for (std::size_t column = m_width; column < m_rows[row].filled; ++column) {
+            rowWith(rowNumber(row)).emplace_back(grid.cell(header + 1 + row, column));
+        }
+    }
+}
+
+bool CsvTable::isAmbiguous(std::string_view cell) const
+{
+    return parseShownNumber(cell, format.decimal.front()).has_value();
 }
 
 LocalizedText CsvTable::problemOf(std::size_t row) const
 {
-    const std::size_t written = m_grid.writtenCount(m_firstRow + row);
     // Workbooks do not store the empty cells at the end of a row.
-    const bool isShort = sheets.empty() && written < columns.size();
-    const bool isLong = m_grid.filledCount(m_firstRow + row) > columns.size();
-    if (!isShort && !isLong) {
+    const bool isShort = sheets.empty() && m_rows[row].written < m_width;
+    if (!isShort && m_rows[row].filled <= m_width) {
         return {};
     }
     return {GOSSIP_TEXT("it has %1 cells, but the table has %2 columns"),
-            {std::to_string(written), std::to_string(columns.size())}};
+            {std::to_string(m_rows[row].written), std::to_string(m_width)}};
+}
+
+std::optional<std::size_t> CsvTable::summaryCellOf(std::size_t row) const
+{
+    const auto found = m_summaryCells.find(row);
+    return found == m_summaryCells.end() ? std::nullopt : std::optional(found->second);
 }
 
 std::optional<std::size_t> CsvTable::columnNamed(std::string_view name) const
 {
     return findIndex(columns, name);
-}
-
-Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options)
-{
-    GOSSIP_TRY_ASSIGN(CsvTable table, readPossiblyGzippedTable(bytes, source, options));
-    if (table.rowCount() * table.columns.size() > kMaxCsvCells) {
-        return tableTooLargeError(source);
-    }
-    table.fileBytes = bytes.size();
-    return table;
-}
-
-std::optional<double> parsePlainNumber(std::string_view cell, std::string_view decimal)
-{
-    constexpr double kOverload = 1e30;
-    if (cell.starts_with('+') && !cell.starts_with("+-")) {
-        cell.remove_prefix(1);
-    }
-    std::string text(cell);
-    if (decimal == ",") {
-        std::ranges::replace(text, '.', '?');  // A point makes the number invalid.
-        std::ranges::replace(text, ',', '.');
-    }
-    const std::optional<double> number = parseCsvNumber(text);
-    if (number && std::abs(*number) < kOverload) {
-        return number;
-    }
-    return std::nullopt;
-}
-
-bool isDecimalSignAmbiguous(const CsvTable& table)
-{
-    const bool isWorkbook = !table.sheets.empty();
-    // Spreadsheets separate cells with semicolons where the comma is the decimal sign. There, 1.152 can mean 1152.
-    const bool isUsualPoint = table.format.decimal == "." && table.format.separator != ";";
-    if (isWorkbook || isUsualPoint) {
-        return false;
-    }
-    const FractionCount count = countFractions(table, table.format.decimal);
-    return count.all > 0 && count.likeThousands == count.all;
 }
 
 }  // namespace gossip::datasets

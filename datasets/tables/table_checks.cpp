@@ -2,6 +2,7 @@
 #include "datasets/tables/table_checks.h"
 
 #include "datasets/common/label_names.h"
+#include "datasets/tables/cell_numbers.h"
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/target_leakage.h"
@@ -38,7 +39,7 @@ Result<void> checkClassColumn(const TableRows& rows, std::span<const std::size_t
     const TableFile& file = rows.firstFile();
     const std::string& name = rows.columns()[label];
     const auto isNumber = [&](const std::string& each) {
-        return parsePlainNumber(each, file.table.format.decimal).has_value();
+        return parseShownNumber(each, file.table.format.decimal.front()).has_value();
     };
     const auto hasNameAsClass = [&](std::size_t row) { return rows.cell(row, label) == name; };
     // Columns can have numbers as names. So the header counts as a sample only if the name of the class column also
@@ -82,17 +83,22 @@ Error notANumberError(const TableRows& rows, std::size_t row, std::size_t column
                                  "(dataset.import.header_row); otherwise delete it"),
                      {file, rows.numberOf(row)});
     }
-    return error(
-        GOSSIP_TEXT("%1, row %2: \"%3\" in the column \"%4\" is not a plain number or is an overload code. Write "
-                    "numbers without units or thousands separators, and leave a cell empty if it has no value"),
-        {file, rows.numberOf(row), truncateForDisplay(rows.cell(row, column), kShownCharacters),
-         rows.columns()[column]});
+    const char* text =
+        rows.tableOf(row).isAmbiguous(rows.cell(row, column))
+            ? GOSSIP_TEXT(
+                  "%1, row %2: \"%3\" in the column \"%4\" can have a decimal separator or a thousands separator. "
+                  "Write it like the other numbers, or choose the decimal separator (dataset.import.decimal)")
+            : GOSSIP_TEXT("%1, row %2: \"%3\" in the column \"%4\" is no number or is an overload code. Write "
+                          "numbers without units and with one kind of decimal separator, and leave a cell empty if it "
+                          "has no value");
+    return error(text, {file, rows.numberOf(row), truncateForDisplay(rows.cell(row, column), kShownCharacters),
+                        rows.columns()[column]});
 }
 
 void askAboutSheet(Manifest& manifest, const TableRows& rows, const TextFormat& options)
 {
     const CsvTable& first = rows.firstFile().table;
-    if (options.sheet.empty() && first.sheets.size() > 1) {
+    if (options.sheet.empty() && first.likelySheets.size() > 1) {
         Question question{
             .kind = Question::Kind::format,
             .text = {GOSSIP_TEXT("Which sheet holds the table?"), {}},
@@ -100,7 +106,7 @@ void askAboutSheet(Manifest& manifest, const TableRows& rows, const TextFormat& 
                            "Only one sheet is read. For one table per site, save each sheet as a file of its own."),
                        {}},
             .choices = {}};
-        for (const std::string& sheet : first.sheets) {
+        for (const std::string& sheet : first.likelySheets) {
             question.choices.push_back({{"%1", {sheet}}, {tableSetting("sheet", sheet)}});
         }
         manifest.questions.push_back(std::move(question));
@@ -114,7 +120,7 @@ void askAboutDecimalSign(Manifest& manifest, const TableRows& rows, const TextFo
         return;
     }
     for (const TableFile* file : rows.files()) {
-        if (!isDecimalSignAmbiguous(file->table)) {
+        if (file->table.ambiguousNumber.empty()) {
             continue;
         }
         const std::string& sign = file->table.format.decimal;
@@ -122,7 +128,8 @@ void askAboutDecimalSign(Manifest& manifest, const TableRows& rows, const TextFo
         manifest.questions.push_back(
             {.kind = Question::Kind::format,
              .text = {GOSSIP_TEXT("Is \"%1\" the decimal separator in %2?"), {sign, file->name}},
-             .detail = {GOSSIP_TEXT("It is always followed by three digits, so it could also separate thousands."), {}},
+             .detail = {GOSSIP_TEXT("A number such as %1 can have a decimal separator or a thousands separator."),
+                        {file->table.ambiguousNumber}},
              .choices = yesOrNoChoices(tableSetting("decimal", sign), tableSetting("decimal", otherSign))});
         return;
     }
@@ -235,7 +242,7 @@ void warnAboutFilledCells(Manifest& manifest, const TableRows& rows, const Colum
     const std::vector<std::size_t> used = usableRowsOf(manifest);
     for (const std::size_t column : roles.features(options)) {
         const auto isMissing = [&](std::size_t row) {
-            return isMissingCell(rows.cell(row, column), roles.columns[column].role);
+            return isMissingCell(rows, row, column, roles.columns[column].role);
         };
         const auto count = std::size_t(std::ranges::count_if(used, isMissing));
         if (count > 0) {
@@ -306,7 +313,7 @@ Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, co
     for (const std::size_t row : used) {
         for (std::size_t column = 0; column < roles.columns.size(); ++column) {
             const bool isNumeric = roles.columns[column].role == Column::Role::number;
-            if (isNumeric && !rows.number(row, column) && !isBlank(rows.cell(row, column))) {
+            if (isNumeric && !rows.number(row, column) && !isMissingNumber(rows.cell(row, column))) {
                 return notANumberError(rows, row, column);
             }
         }
@@ -314,7 +321,8 @@ Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, co
     return checkClassColumn(rows, used, *roles.find(Column::Role::label));
 }
 
-void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec)
+Result<void> reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec,
+                         const LoadProgress& progress)
 {
     const std::vector<std::size_t> used = usableRowsOf(manifest);
     askAboutSheet(manifest, rows, spec.import->text);
@@ -322,9 +330,12 @@ void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& r
     if (spec.split.isInTimeOrder == Answer::unanswered && !manifest.samples[used.front()].givenSplit) {
         askAboutTimeOrder(manifest, roles, used);
     }
-    askAboutLeaks(manifest, findTargetLeakage(rows, roles, *spec.import, manifest.samples), *spec.import);
+    GOSSIP_TRY_ASSIGN(const TargetLeakage leakage,
+                      findTargetLeakage(rows, roles, *spec.import, manifest.samples, progress));
+    askAboutLeaks(manifest, leakage, *spec.import);
     warnAboutFilledCells(manifest, rows, roles, *spec.import);
     warnAboutUnusedColumns(manifest, roles);
+    return {};
 }
 
 }  // namespace gossip::datasets

@@ -11,10 +11,12 @@ namespace gossip::datasets {
 std::vector<DataWarning> blankErrorCodes(TableRows& rows, const ColumnRoles& roles, const ImportSpec& options);
 
 /// Fails with the row and a remedy if no row is usable, if the header is missing, if the class column holds
-/// quantities, or if a numeric column has a cell that is neither blank nor a plain number.
+/// quantities, or if a numeric column has a cell that is neither missing nor a number.
 Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, const Manifest& manifest);
 
-/// Adds the questions about the format, time order and leaks, and the warnings about cells and columns.
-void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec);
+/// Adds the questions about the format, time order and leaks, and the warnings about cells and columns. Fails only if
+/// it is canceled.
+Result<void> reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec,
+                         const LoadProgress& progress);
 
 }  // namespace gossip::datasets

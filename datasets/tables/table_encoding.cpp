@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Implements encodeTable() of table_source.h.
-#include "datasets/tables/column_roles.h"
-#include "datasets/tables/table_checks.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/table_source.h"
 #include "engine/core/spec/import_spec.h"
@@ -31,12 +29,15 @@ std::vector<std::size_t> rowsInSplit(std::span<const Sample> samples, Split spli
     return found;
 }
 
-double medianOfSortedCells(const std::vector<double>& numbers)
+/// Reorders \p numbers.
+double medianOfCells(std::vector<double>& numbers)
 {
     if (numbers.empty()) {
         return 0.0;
     }
-    return (numbers[(numbers.size() - 1) / 2] + numbers[numbers.size() / 2]) / 2.0;
+    const auto upper = numbers.begin() + std::ssize(numbers) / 2;
+    std::ranges::nth_element(numbers, upper);
+    return numbers.size() % 2 == 1 ? *upper : (*std::max_element(numbers.begin(), upper) + *upper) / 2.0;
 }
 
 /// Sets the fill value of a numeric column, and an offset if its numbers are too close together for a float.
@@ -44,8 +45,7 @@ void fitNumbers(FeatureColumn& feature, std::vector<double> numbers, const Impor
 {
     constexpr double kMinRelativeSpread = 1e-5;  // About a hundred steps of a float.
     constexpr std::size_t kMinShared = 11;       // An offset from fewer values would reveal a cell to other sites.
-    std::ranges::sort(numbers);
-    const double median = medianOfSortedCells(numbers);
+    const double median = medianOfCells(numbers);
     const auto given = options.fill.find(feature.name);
     feature.usual = given == options.fill.end() ? median : given->second;
     double distances = 0.0;
@@ -136,14 +136,15 @@ Result<FeatureColumn> fitFeature(const TableRows& rows, std::span<const std::siz
 
 /// Decides how rows are encoded. The result has one column for each of ColumnRoles::features(), in that order.
 Result<TablePreprocessing> fitTablePreprocessing(const TableRows& rows, const ColumnRoles& roles,
-                                                 const ImportSpec& options, std::span<const Sample> samples)
+                                                 const ImportSpec& options, std::span<const Sample> samples,
+                                                 const LoadProgress& progress)
 {
     // With listed columns, several sites share the description, so it must hold nothing that is found in one file.
     const bool isShared = !options.columns.empty();
     const TextFormat& format = isShared ? options.text : rows.firstFile().table.format;
     TablePreprocessing encoding;
     encoding.decimal = format.decimal == "," ? "," : ".";
-    encoding.headerRow = format.headerRow;
+    encoding.headerRow = std::max(format.headerRow, 1);
     const std::optional<std::size_t> site = roles.find(Column::Role::site);
     if (site && (!isShared || !options.siteColumn.empty())) {
         encoding.siteColumn = rows.columns()[*site];
@@ -160,6 +161,7 @@ Result<TablePreprocessing> fitTablePreprocessing(const TableRows& rows, const Co
     std::vector<std::size_t> testAndTraining = rowsInSplit(samples, Split::test);
     testAndTraining.insert(testAndTraining.end(), training.begin(), training.end());
     for (const std::size_t column : roles.features(options)) {
+        GOSSIP_TRY(reportProgress(progress, double(column) / double(roles.columns.size())));
         const std::vector<std::size_t>& fitted = column == product ? testAndTraining : training;
         GOSSIP_TRY_ASSIGN(FeatureColumn feature, fitFeature(rows, fitted, column, roles.columns[column].role, options));
         encoding.columns.push_back(std::move(feature));
@@ -174,14 +176,15 @@ void appendEncodedRows(LabeledSamples& set, const std::vector<std::size_t>& want
     const std::vector<std::size_t> features = roles.features(options);
     const std::optional<std::size_t> product = roles.find(Column::Role::product);
     set.origins.resize(wanted.size());
+    set.values.reserve(wanted.size() * encoding.width());
     for (std::size_t sample = 0; sample < wanted.size(); ++sample) {
         const std::size_t row = wanted[sample];
-        const std::string& decimal = rows.tableOf(row).format.decimal;
         SampleOrigin& origin = set.origins[sample];
         const std::size_t firstValue = set.values.size();
         for (std::size_t i = 0; i < features.size(); ++i) {
             const FeatureColumn& feature = encoding.columns[i];
-            const std::optional<double> value = readCell(feature, rows.cell(row, features[i]), decimal);
+            const std::optional<double> value =
+                readCell(feature, rows.cell(row, features[i]), rows.number(row, features[i]));
             if (feature.isNumeric() && !value) {
                 origin.imputedInputs.push_back(std::uint32_t(set.values.size() - firstValue));
             }
@@ -195,14 +198,14 @@ void appendEncodedRows(LabeledSamples& set, const std::vector<std::size_t>& want
 
 }  // namespace
 
-Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec, std::span<const Sample> samples)
+Result<void> encodeTable(Dataset& data, const AnalyzedTable& table, const DatasetSpec& spec,
+                         std::span<const Sample> samples, const LoadProgress& progress)
 {
     const ImportSpec& options = *spec.import;
-    TableRows rows(scan, options);
-    const ColumnRoles roles = chooseColumnRoles(rows, options);
-    GOSSIP_TRY(checkColumnRoles(rows, roles, options));
-    blankErrorCodes(rows, roles, options);  // manifestOf() has already reported the warnings.
-    GOSSIP_TRY_ASSIGN(const TablePreprocessing encoding, fitTablePreprocessing(rows, roles, options, samples));
+    const TableRows& rows = table.rows;
+    const ColumnRoles& roles = table.roles;
+    GOSSIP_TRY_ASSIGN(const TablePreprocessing encoding,
+                      fitTablePreprocessing(rows, roles, options, samples, progress));
     appendEncodedRows(data.train, rowsInSplit(samples, Split::training), rows, roles, options, encoding);
     appendEncodedRows(data.validation, rowsInSplit(samples, Split::validation), rows, roles, options, encoding);
     appendEncodedRows(data.test, rowsInSplit(samples, Split::test), rows, roles, options, encoding);

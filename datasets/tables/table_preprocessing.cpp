@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_preprocessing.h"
 
-#include "datasets/common/label_names.h"
-#include "datasets/tables/csv_table.h"
+#include "datasets/tables/cell_numbers.h"
 
 #include <algorithm>
 #include <array>
@@ -10,22 +9,25 @@
 
 namespace gossip::datasets {
 
-bool isMissingCell(std::string_view cell, Column::Role role)
+bool isMissingCell(const TableRows& rows, std::size_t row, std::size_t column, Column::Role role)
 {
-    return role == Column::Role::number ? isBlank(cell) : cell.empty();
+    if (role == Column::Role::number) {
+        return !rows.number(row, column) && isMissingNumber(rows.cell(row, column));
+    }
+    return rows.code(row, column) == TableColumn::kEmpty;
 }
 
 bool isErrorCode(double number)
 {
     constexpr std::array kCodes{999.0, 999.9, 999.99, 9999.0, 9999.9, 99999.0, 999999.0, 32767.0, 32768.0, 65535.0};
-    return std::ranges::find(kCodes, std::abs(number)) != kCodes.end();
+    return std::abs(number) >= kCodes.front() && std::ranges::contains(kCodes, std::abs(number));
 }
 
-std::optional<double> readCell(const FeatureColumn& column, std::string_view cell, std::string_view decimal)
+std::optional<double> readCell(const FeatureColumn& column, std::string_view cell, std::optional<double> number)
 {
     // An empty cell of a category takes this branch too, because it is no number and so gives nullopt.
     if (column.isNumeric() || cell.empty()) {
-        return parsePlainNumber(cell, decimal);
+        return number;
     }
     return double(std::ranges::find(column.categories, cell) - column.categories.begin());
 }

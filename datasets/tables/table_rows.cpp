@@ -5,48 +5,13 @@
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
-#include <array>
+#include <ranges>
+#include <unordered_map>
 #include <unordered_set>
 
 namespace gossip::datasets {
 
 namespace {
-
-bool isFirstOfItsValue(const CsvTable& table, std::size_t row, std::size_t column)
-{
-    const std::string_view cell = table.cell(row, column);
-    for (std::size_t earlier = 0; earlier < row; ++earlier) {
-        if (table.cell(earlier, column) == cell) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/// Returns true if a cell of the row says that it is a total. Words such as "average" can also be categories, so they
-/// count only in the last rows, and only if the column does not have them earlier.
-bool isSummaryRow(const CsvTable& table, std::size_t row)
-{
-    constexpr std::size_t kFooterRows = 10;
-    static constexpr auto kTotals =
-        std::to_array<std::string_view>({"subtotal", "grand total", "合計", "小計", "総計"});
-    static constexpr auto kStatistics = std::to_array<std::string_view>(
-        {"total",   "totals", "sum",   "count", "average", "avg",    "mean", "median", "min",    "max",    "minimum",
-         "maximum", "std",    "stdev", "計",    "平均",    "平均値", "最小", "最大",   "最小値", "最大値", "標準偏差"});
-    const bool isInFooter = row + kFooterRows >= table.rowCount();
-    for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        const std::string_view cell = table.cell(row, column);
-        const std::string word = toLowerAscii(cell.substr(0, cell.find(':')));
-        if (std::ranges::find(kTotals, word) != kTotals.end()) {
-            return true;
-        }
-        const bool isStatistic = isInFooter && std::ranges::find(kStatistics, word) != kStatistics.end();
-        if (isStatistic && isFirstOfItsValue(table, row, column)) {
-            return true;
-        }
-    }
-    return false;
-}
 
 Result<void> checkRowsFitHeader(const TableFile& file)
 {
@@ -68,6 +33,10 @@ Result<void> checkRowsFitHeader(const TableFile& file)
                         "(dataset.import.header_row) to the row that names all columns"),
             {file.name, std::to_string(table.format.headerRow), std::to_string(table.rowNumber(misfit)),
              table.problemOf(misfit)});
+    }
+    if (table.columns.size() < 2 && !table.sheets.empty()) {
+        return error(GOSSIP_TEXT("%1: the sheet \"%2\" holds no table with several columns. The sheets are %3"),
+                     {file.name, table.format.sheet, formatNameList(table.sheets)});
     }
     if (table.columns.size() < 2) {
         return error(GOSSIP_TEXT("%1 has only one column. Save it with commas, semicolons or tabs between the cells"),
@@ -101,6 +70,9 @@ TableRows::TableRows(const TableScan& scan, const ImportSpec& options)
             addFile(file, excluded, options.only);
         }
     }
+    for (const std::string& name : columns()) {
+        addColumn(name);
+    }
 }
 
 void TableRows::addFile(const TableFile& file, const std::unordered_set<std::string>& excluded,
@@ -109,14 +81,21 @@ void TableRows::addFile(const TableFile& file, const std::unordered_set<std::str
     const std::size_t rowsBefore = count();
     m_files.push_back(&file);
     for (std::size_t row = 0; row < file.table.rowCount(); ++row) {
-        m_rows.push_back({.file = m_files.size() - 1, .inFile = row, .problem = file.table.problemOf(row)});
+        m_rows.push_back({.file = std::uint32_t(m_files.size() - 1), .inFile = std::uint32_t(row)});
         const std::string name = nameOf(count() - 1);
+        LocalizedText problem = file.table.problemOf(row);
         if (!only.empty() && !only.contains(name)) {
             m_rows.pop_back();
-        } else if (excluded.contains(name)) {
-            m_rows.back().problem = {GOSSIP_TEXT("excluded manually"), {}};
-        } else if (isSummaryRow(file.table, row)) {
-            m_rows.back().problem = {GOSSIP_TEXT("it is a total or a statistic of other rows"), {}};
+            continue;
+        }
+        if (excluded.contains(name)) {
+            problem = {GOSSIP_TEXT("excluded manually"), {}};
+        } else if (file.table.summaryCellOf(row)) {
+            problem = {kSummaryReason, {}};
+        }
+        if (!problem.text.empty()) {
+            m_rows.back().problem = std::uint32_t(m_problems.size());
+            m_problems.push_back(std::move(problem));
         }
     }
     if (!only.empty() && count() == rowsBefore) {
@@ -124,10 +103,20 @@ void TableRows::addFile(const TableFile& file, const std::unordered_set<std::str
         return;
     }
     m_first = m_files.front();
-    m_places.emplace_back();
-    for (const std::string& name : columns()) {
-        m_places.back().push_back(file.table.columnNamed(name));
+}
+
+void TableRows::addColumn(const std::string& name)
+{
+    std::unordered_map<std::string_view, TableColumn::Code> codes{{"", TableColumn::kEmpty}};
+    std::vector<Place>& places = m_places.emplace_back();
+    for (const TableFile* file : m_files) {
+        const std::optional<std::size_t> index = file->table.columnNamed(name);
+        Place& place = places.emplace_back(index ? &file->table.column(*index) : nullptr);
+        for (TableColumn::Code own = 0; m_files.size() > 1 && index && own < place.cells->codeCount(); ++own) {
+            place.codes.push_back(codes.try_emplace(place.cells->text(own), codes.size()).first->second);
+        }
     }
+    m_codeCounts.push_back(m_files.size() == 1 ? places.front().cells->codeCount() : codes.size());
 }
 
 std::string TableRows::numberOf(std::size_t row) const
@@ -143,18 +132,13 @@ std::string TableRows::nameOf(std::size_t row) const
     return "row " + numberOf(row);
 }
 
-std::string_view TableRows::cell(std::size_t row, std::size_t column) const
+void TableRows::blank(std::size_t row, std::size_t column)
 {
-    const std::optional<std::size_t> place = m_places[fileOf(row)][column];
-    if (!place || m_blanked.contains({row, column})) {
-        return {};
+    Place& place = m_places[column][fileOf(row)];
+    if (place.codes.empty()) {
+        place.codes.assign_range(std::views::iota(0U, place.cells->codeCount()));
     }
-    return tableOf(row).cell(m_rows[row].inFile, *place);
-}
-
-std::optional<double> TableRows::number(std::size_t row, std::size_t column) const
-{
-    return parsePlainNumber(cell(row, column), tableOf(row).format.decimal);
+    place.codes[place.cells->codeOf(m_rows[row].inFile)] = TableColumn::kEmpty;
 }
 
 Result<void> TableRows::checkHeaders() const

@@ -5,7 +5,6 @@
 #include "datasets/folders/name_rules.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
-#include "datasets/tables/column_roles.h"
 #include "datasets/tables/table_checks.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "engine/core/text/string_utils.h"
@@ -13,7 +12,6 @@
 #include <algorithm>
 #include <bit>
 #include <set>
-#include <unordered_set>
 #include <utility>
 
 namespace gossip::datasets {
@@ -169,8 +167,8 @@ Result<void> readRoleCells(Sample& sample, const TableRows& rows, std::size_t ro
 /// Hashes the features of each row, and leaves out incomplete rows if the settings say so or the product is missing.
 /// Where the features allow few combinations, equal rows are no sign of duplicates, and each row gets a hash of its
 /// own.
-void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const ColumnRoles& roles,
-                      const ImportSpec& options)
+Result<void> readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const ColumnRoles& roles,
+                              const ImportSpec& options, const LoadProgress& progress)
 {
     // With this many equally likely combinations per row, about 1 % of the rows would equal another one by chance.
     constexpr double kCombinationsPerRow = 100.0;
@@ -180,19 +178,20 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
     for (const std::size_t column : roles.features(options)) {
         const Column::Role role = roles.columns[column].role;
         const bool isRequired = options.missing == MissingValues::drop || role == Column::Role::product;
-        std::unordered_set<std::string_view> values;
+        GOSSIP_TRY(reportProgress(progress, double(column) / double(roles.columns.size())));
+        std::vector<std::uint8_t> occurs(rows.codeCount(column));
         for (std::size_t row = 0; row < samples.size(); ++row) {
-            values.insert(rows.cell(row, column));
+            occurs[rows.code(row, column)] = 1;
         }
+        const auto values = double(std::ranges::count(occurs, 1));
         for (std::size_t row = 0; row < samples.size(); ++row) {
-            const std::string_view cell = rows.cell(row, column);
             if (const std::optional<double> number = rows.number(row, column)) {
                 hashes[row].add(std::bit_cast<std::uint64_t>(*number));
             } else {
-                hashes[row].add(std::as_bytes(std::span(cell)));
+                hashes[row].add(std::as_bytes(std::span(rows.cell(row, column))));
             }
-            if (!isMissingCell(cell, role)) {
-                combinations[row] *= double(values.size());
+            if (!isMissingCell(rows, row, column, role)) {
+                combinations[row] *= values;
             } else if (isRequired && samples[row].isUsable()) {
                 samples[row].reason = {GOSSIP_TEXT("\"%1\" is missing"), {rows.columns()[column]}};
             }
@@ -205,11 +204,12 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
         }
         samples[row].contentHash = hashes[row].value();
     }
+    return {};
 }
 
 }  // namespace
 
-Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format)
+Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format, const LoadProgress& progress)
 {
     const std::vector<TreeFile>& files = tree.listing().files;
     TableScan scan;
@@ -222,7 +222,9 @@ Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format)
         if (!bytes) {
             return error(GOSSIP_TEXT("%1: %2"), {name, bytes.error().message});
         }
-        GOSSIP_TRY_ASSIGN(CsvTable table, readCsv(*bytes, name, format));
+        GOSSIP_TRY_ASSIGN(CsvTable table, readCsv(*bytes, name, format,
+                                                  progressSubrange(progress, double(number) / double(files.size()),
+                                                                   double(number + 1) / double(files.size()))));
         scan.files.push_back({name, std::move(table)});
     }
     if (scan.files.empty()) {
@@ -231,26 +233,33 @@ Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format)
     return scan;
 }
 
-Layout layoutOf(const TableScan& scan, const ImportSpec& options)
+Result<AnalyzedTable> analyzeTable(const TableScan& scan, const ImportSpec& options, const LoadProgress& progress)
 {
-    const TableRows rows(scan, options);
-    const CsvTable& first = rows.firstFile().table;
+    TableRows rows(scan, options);
+    GOSSIP_TRY_ASSIGN(ColumnRoles roles, chooseColumnRoles(rows, options, progress));
+    std::vector<DataWarning> errorCodes = blankErrorCodes(rows, roles, options);
+    return AnalyzedTable{std::move(rows), std::move(roles), std::move(errorCodes)};
+}
+
+Layout layoutOf(const AnalyzedTable& table)
+{
+    const CsvTable& first = table.rows.firstFile().table;
     return {.kind = SourceKind::table,
-            .columns = chooseColumnRoles(rows, options).columns,
+            .columns = table.roles.columns,
             .text = first.format,
             .sheets = first.sheets,
             .preview = first.preview};
 }
 
-Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
+Result<Manifest> manifestOf(const AnalyzedTable& table, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    TableRows rows(scan, *spec.import);
+    const auto& [rows, roles, errorCodes] = table;
     GOSSIP_TRY(rows.checkHeaders());
-    const ColumnRoles roles = chooseColumnRoles(rows, *spec.import);
     GOSSIP_TRY(checkColumnRoles(rows, roles, *spec.import));
     Manifest manifest;
     manifest.questions = roles.questions;
-    manifest.warnings = blankErrorCodes(rows, roles, *spec.import);
+    manifest.warnings = errorCodes;
+    manifest.samples.reserve(rows.count());
     std::vector<TableOrigin> origins = originsOf(rows.files());
     const Answer filesAreSites = roles.find(Column::Role::site) ? Answer::no : spec.import->filesAreSites;
     settleFileSites(origins, rows, filesAreSites, manifest);
@@ -266,10 +275,10 @@ Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
         }
         manifest.samples.push_back(std::move(sample));
     }
-    readFeatureCells(manifest.samples, rows, roles, *spec.import);
+    GOSSIP_TRY(readFeatureCells(manifest.samples, rows, roles, *spec.import, progressSubrange(progress, 0.0, 0.5)));
     GOSSIP_TRY(checkTableCells(rows, roles, manifest));
     unifySpellings(manifest);
-    reviewTable(manifest, rows, roles, spec);
+    GOSSIP_TRY(reviewTable(manifest, rows, roles, spec, progressSubrange(progress, 0.5, 1.0)));
     return manifest;
 }
 

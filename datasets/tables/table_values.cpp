@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_values.h"
 
-#include "datasets/common/label_names.h"
+#include "datasets/tables/cell_numbers.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_preprocessing.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
@@ -39,17 +40,17 @@ Result<std::vector<std::size_t>> findFeatureColumns(const TablePreprocessing& en
     return places;
 }
 
-/// Reads a table. The header row and the decimal sign of the training data apply only where the file leaves them open.
+/// Reads a table. The header row of the training data applies only if no row has the names of the columns, as where
+/// they had none.
 Result<CsvTable> readForPrediction(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
                                    const std::string& source)
 {
-    Result<CsvTable> table = readCsv(bytes, source);
-    const bool hasAllColumns = table && findFeatureColumns(encoding, *table);
-    if (!hasAllColumns && encoding.headerRow > 1) {
-        table = readCsv(bytes, source, {.headerRow = encoding.headerRow});
-    }
-    if (table && isDecimalSignAmbiguous(*table)) {
-        table->format.decimal = encoding.decimal;
+    Result<CsvTable> table = readCsv(bytes, source, {}, {}, &encoding);
+    if (table && !findFeatureColumns(encoding, *table) && table->format.headerRow != encoding.headerRow) {
+        Result<CsvTable> asTrained = readCsv(bytes, source, {.headerRow = encoding.headerRow}, {}, &encoding);
+        if (asTrained && findFeatureColumns(encoding, *asTrained)) {
+            return asTrained;
+        }
     }
     return table;
 }
@@ -64,18 +65,23 @@ struct CellProblem {
     bool isRejection = false;    ///< False if it is only a warning.
 };
 
-/// \param value  The result of FeatureColumn::read().
+/// \param value  The result of readCell().
 /// \param input  The index of the column's first model input.
-std::optional<CellProblem> findCellProblem(const FeatureColumn& column, std::string_view cell,
+std::optional<CellProblem> findCellProblem(const CsvTable& table, const FeatureColumn& column, std::string_view cell,
                                            std::optional<double> value, const InputStatistics& training,
                                            std::size_t input)
 {
     constexpr double kMaxDeviations = 6.0;
     if (!value) {
-        if (isBlank(cell)) {
+        if (isMissingNumber(cell)) {
             return CellProblem{GOSSIP_TEXT("\"%1\" is missing, so a typical value was used")};
         }
-        return CellProblem{.text = GOSSIP_TEXT("\"%1\" is \"%2\", which is not a plain number or is an overload code"),
+        if (table.isAmbiguous(cell)) {
+            return CellProblem{
+                .text = GOSSIP_TEXT("\"%1\" is \"%2\", which can have a decimal separator or a thousands separator"),
+                .isRejection = true};
+        }
+        return CellProblem{.text = GOSSIP_TEXT("\"%1\" is \"%2\", which is no number or is an overload code"),
                            .isRejection = true};
     }
     if (!column.isNumeric()) {
@@ -113,8 +119,13 @@ public:
     PreparedRows prepare(const InputStatistics& training)
     {
         const auto defaultSite = std::ranges::find(training.sites, training.site, &SiteCalibration::name);
-        m_rows.samples.labels.assign(m_table.rowCount(), 0);
+        std::vector<std::string> passedOver;
         for (std::size_t row = 0; row < m_table.rowCount(); ++row) {
+            if (!isSample(row)) {
+                passedOver.push_back(std::to_string(m_table.rowNumber(row)));
+                continue;
+            }
+            m_rows.samples.labels.push_back(0);
             m_rows.rowNumbers.push_back(m_table.rowNumber(row));
             m_rows.rejections.push_back(m_table.problemOf(row));
             m_rows.warnings.emplace_back();
@@ -135,14 +146,30 @@ public:
             m_rows.samples.origins.push_back({.product = product});
             appendValues(row, {.mean = site.scaling.of(product).mean, .deviation = site.scaling.of(product).deviation});
         }
+        if (!passedOver.empty()) {
+            m_rows.notes.push_back({GOSSIP_TEXT("These rows get no verdict, because they are totals or headings, or "
+                                                "have none of the model's inputs: %1"),
+                                    {formatNameList(passedOver)}});
+        }
         return std::move(m_rows);
     }
 
 private:
-    /// Records a problem with a cell. Each row keeps only its first rejection and its first warning.
+    /// A word such as "max" marks no statistic if the model knows it as a category.
+    [[nodiscard]] bool isSample(std::size_t row) const
+    {
+        if (const std::optional<std::size_t> place = m_table.summaryCellOf(row)) {
+            const auto column = std::ranges::find(m_encoding.columns, m_table.columns[*place], &FeatureColumn::name);
+            return column != m_encoding.columns.end() &&
+                   std::ranges::contains(column->categories, m_table.cell(row, *place));
+        }
+        return std::ranges::any_of(m_places, [&](std::size_t place) { return !m_table.cell(row, place).empty(); });
+    }
+
+    /// Records a problem with a cell of the latest row. Each row keeps only its first rejection and its first warning.
     void report(const CellProblem& problem, std::size_t row, std::size_t place)
     {
-        LocalizedText& message = problem.isRejection ? m_rows.rejections[row] : m_rows.warnings[row];
+        LocalizedText& message = problem.isRejection ? m_rows.rejections.back() : m_rows.warnings.back();
         if (message.text.empty()) {
             message = cellText(problem.text, m_table.columns[place], m_table.cell(row, place));
         }
@@ -188,9 +215,10 @@ private:
         for (std::size_t i = 0; i < m_places.size(); ++i) {
             const FeatureColumn& column = m_encoding.columns[i];
             const std::string_view cell = m_table.cell(row, m_places[i]);
-            const std::optional<double> value = readCell(column, cell, m_table.format.decimal);
+            const std::optional<double> value = readCell(column, cell, m_table.number(row, m_places[i]));
             const std::size_t input = values.size() - start;
-            if (const std::optional<CellProblem> problem = findCellProblem(column, cell, value, statistics, input)) {
+            if (const std::optional<CellProblem> problem =
+                    findCellProblem(m_table, column, cell, value, statistics, input)) {
                 report(*problem, row, m_places[i]);
             }
             encodeCell(column, value, values);
@@ -215,11 +243,11 @@ Result<PreparedRows> applyTablePreprocessing(const TablePreprocessing& encoding,
 {
     GOSSIP_TRY_ASSIGN(const CsvTable table, readForPrediction(encoding, bytes, source));
     GOSSIP_TRY_ASSIGN(const std::vector<std::size_t> places, findFeatureColumns(encoding, table));
-    if (table.rowCount() == 0) {
+    PreparedRows rows = RowPreparer(encoding, table, places).prepare(training);
+    if (rows.rowNumbers.empty()) {
         return error(GOSSIP_TEXT("%1 has no rows below its header"), {source});
     }
-    PreparedRows rows = RowPreparer(encoding, table, places).prepare(training);
-    if (table.sheets.size() > 1) {
+    if (table.likelySheets.size() > 1) {
         rows.notes.push_back({GOSSIP_TEXT("Only the sheet \"%1\" is read"), {table.format.sheet}});
     }
     return rows;

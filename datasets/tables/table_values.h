@@ -38,12 +38,11 @@ struct PreparedRows {
     std::vector<std::string> classNames = {};        ///< The same for the class column.
 };
 
-/// Encodes the rows of another table exactly like the training data, one sample per row and in order. The format is
-/// proposed anew, as by readCsv(), and columns are matched by name. A row is rejected if it has the wrong number of
-/// cells, text in a numeric column or an error code. A missing value, an unknown site, product or category, or a number
-/// far out of range gives a warning. Fails if the file cannot be read or lacks a column.
-/// \param source  Name of the table in error messages.
-/// \param training  Without it, ranges are not checked.
+/// Encodes the rows of another table exactly like the training data, in order. Totals and rows without any input are
+/// only named in a note. The format is proposed anew, as by readCsv(), and columns are matched by name. A row is
+/// rejected if it has the wrong number of cells, text in a numeric column or an error code. A missing value, an unknown
+/// site, product or category, or a number far out of range gives a warning. Fails if the file cannot be read or lacks a
+/// column. \param source  Name of the table in error messages. \param training  Without it, ranges are not checked.
 Result<PreparedRows> applyTablePreprocessing(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
                                              const std::string& source, const InputStatistics& training = {});
 

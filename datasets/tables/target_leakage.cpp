@@ -8,8 +8,8 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <ranges>
 #include <set>
-#include <string_view>
 #include <utility>
 
 namespace gossip::datasets {
@@ -78,37 +78,56 @@ std::string usualClass(std::span<const Sample> samples, const ImportSpec& option
     return names[std::size_t(findGoodClass(names, options.goodClass).value_or(0))];
 }
 
+/// The bins of one column, without their classes.
+struct ColumnBins {
+    std::vector<ValueBin> bins;
+    std::vector<std::size_t> binOfCode;
+};
+
 /// Gives each value its own bin if there are few, and otherwise divides the numbers into ranges of equal size. Blank
 /// cells count as one more value, because it can be telling that a cell was filled in at all.
-std::vector<ValueBin> binRows(const TableRows& rows, const LabeledRows& labeled, std::size_t column, bool isNumber)
+ColumnBins divideIntoBins(const TableRows& rows, const LabeledRows& labeled, std::size_t column, bool isNumber)
 {
     constexpr std::size_t kRanges = 20;
     constexpr double kBlank = std::numeric_limits<double>::lowest();
-    std::map<std::string_view, double> codes;  // Numbers the categories in the order of their first rows.
-    const auto valueOf = [&](std::size_t row) {
-        if (isNumber) {
-            return rows.number(row, column).value_or(kBlank);
-        }
-        const auto entry = codes.try_emplace(rows.cell(row, column), double(codes.size())).first;
-        return entry->second;
-    };
-    std::map<double, std::vector<std::size_t>> labelsByValue;
+    using Value = std::pair<double, TableColumn::Code>;
+    std::vector<Value> values;  // Categories are numbered in the order of their first rows.
+    std::vector<std::size_t> counts(rows.codeCount(column));
     for (const auto& [row, label] : labeled.labels) {
-        labelsByValue[valueOf(row)].push_back(label);
+        if (const TableColumn::Code code = rows.code(row, column); counts[code]++ == 0) {
+            values.emplace_back(isNumber ? rows.number(row, column).value_or(kBlank) : double(values.size()), code);
+        }
     }
-    const bool usesRanges = isNumber && labelsByValue.size() > kRanges;
+    std::ranges::sort(values);
+    // Cells such as 1.5 and 1.50 differ in their codes only.
+    auto spellings = values | std::views::chunk_by([](const Value& a, const Value& b) { return a.first == b.first; });
+    const bool usesRanges = isNumber && std::cmp_greater(std::ranges::distance(spellings), kRanges);
     const std::size_t binSize = usesRanges ? labeled.labels.size() / kRanges : 1;
-    std::vector<ValueBin> bins;
-    for (const auto& [value, labels] : labelsByValue) {
+    ColumnBins divided{.bins = {}, .binOfCode = std::vector<std::size_t>(counts.size())};
+    for (const auto& equal : spellings) {
+        std::size_t count = 0;
+        for (const Value& value : equal) {
+            count += counts[value.second];
+        }
         // A value that fills a bin by itself gets its own, because hasRevealingValue() looks only at such bins.
-        if (bins.empty() || bins.back().rows >= binSize || labels.size() >= binSize) {
-            bins.emplace_back();
+        if (divided.bins.empty() || divided.bins.back().rows >= binSize || count >= binSize) {
+            divided.bins.emplace_back();
         }
-        bins.back().rows += labels.size();
-        ++bins.back().values;
-        for (const std::size_t label : labels) {
-            ++bins.back().classCounts[label];
+        divided.bins.back().rows += count;
+        ++divided.bins.back().values;
+        for (const Value& value : equal) {
+            divided.binOfCode[value.second] = divided.bins.size() - 1;
         }
+    }
+    return divided;
+}
+
+std::vector<ValueBin> countClasses(const ColumnBins& divided, const TableRows& rows, const LabeledRows& labeled,
+                                   std::size_t column)
+{
+    std::vector<ValueBin> bins = divided.bins;
+    for (const auto& [row, label] : labeled.labels) {
+        ++bins[divided.binOfCode[rows.code(row, column)]].classCounts[label];
     }
     return bins;
 }
@@ -207,13 +226,13 @@ void addAdjoiningFlags(std::set<std::size_t>& suspects, const std::set<std::size
 
 }  // namespace
 
-TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options,
-                                std::span<const Sample> samples)
+Result<TargetLeakage> findTargetLeakage(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options,
+                                        std::span<const Sample> samples, const LoadProgress& progress)
 {
     const std::vector<std::size_t> features = roles.features(options);
     const LabeledRows labeled = labelUsableRows(samples, features.size());
     if (labeled.classCounts.size() < 2) {
-        return {};
+        return TargetLeakage();
     }
     // A column may give away whether a part is good without telling the defect type.
     const LabeledRows goodOrNot = labelUsableRows(samples, features.size(), usualClass(samples, options));
@@ -226,13 +245,15 @@ TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles,
         if (isConfirmed) {
             continue;
         }
-        const bool isNumber = feature.role == Column::Role::number;
-        const std::vector<ValueBin> bins = binRows(rows, labeled, column, isNumber);
+        GOSSIP_TRY(reportProgress(progress, double(column) / double(roles.columns.size())));
+        const ColumnBins divided = divideIntoBins(rows, labeled, column, feature.role == Column::Role::number);
+        const std::vector<ValueBin> bins = countClasses(divided, rows, labeled, column);
         if (isFlagColumn(bins, labeled)) {
             flags.insert(column);
         }
-        const std::vector<ValueBin> goodOrNotBins = binRows(rows, goodOrNot, column, isNumber);
-        if (!revealsTheClass(bins, labeled) && !revealsTheClass(goodOrNotBins, goodOrNot)) {
+        const bool revealsGood = labeled.classCounts.size() > 2 &&
+                                 revealsTheClass(countClasses(divided, rows, goodOrNot, column), goodOrNot);
+        if (!revealsGood && !revealsTheClass(bins, labeled)) {
             continue;
         }
         if (looksLikeMeasurement(bins, labeled)) {

@@ -23,9 +23,9 @@ struct TargetLeakage {
 };
 
 /// Finds the features that alone predict the class of nearly all rows, or that have a value which identifies many rows
-/// of one class. Ignores confirmed columns and what chance could produce in a small table.
-/// \param samples  One per row; only the usable ones count.
-TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options,
-                                std::span<const Sample> samples);
+/// of one class. Ignores confirmed columns and what chance could produce in a small table. Fails only if it is
+/// canceled. \param samples  One per row; only the usable ones count.
+Result<TargetLeakage> findTargetLeakage(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options,
+                                        std::span<const Sample> samples, const LoadProgress& progress);
 
 }  // namespace gossip::datasets

@@ -3,6 +3,7 @@
 
 #include "engine/core/json/simple_values.h"
 #include "engine/core/platform/files.h"
+#include "engine/core/text/text_encoding.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/lessons/lesson_markdown.h"
@@ -68,7 +69,11 @@ Result<std::string> readLessonFile(const fs::path& folder, const std::string& na
             GOSSIP_TEXT("%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md."),
             {name});
     }
-    return textFromFile(*bytes);
+    const Result<DecodedText> decoded = decodeText(*bytes);
+    if (!decoded) {
+        return error(GOSSIP_TEXT("%1: %2"), {name, decoded.error().message});
+    }
+    return decoded->text;
 }
 
 Error errorInFile(const std::string& place, const Error& reason)
@@ -144,7 +149,8 @@ Result<ScenarioDocument> scenarioWithRule(const ScenarioDocument& document, cons
     if (!script) {
         return error(GOSSIP_TEXT("%1: the lesson's folder has no readable file %2"), {path, file});
     }
-    const Settings settings = ruleSettings(scriptFromFile(*script));
+    GOSSIP_TRY_ASSIGN(const std::string rule, withPlace(path, scriptFromFile(*script)));
+    const Settings settings = ruleSettings(rule);
     GOSSIP_TRY_ASSIGN(const ScenarioDocument changed, withPlace(path, document.with(settings)));
     GOSSIP_TRY(withPlace(path, checkRuleOf(changed.scenario().protocol)));
     return changed;

@@ -44,7 +44,11 @@ Result<std::string> ruleInScenarioFile(const std::string& text, const std::strin
 
 Result<std::string> ruleInLuaFile(const std::string& text, const std::string& path)
 {
-    const Result<ScenarioDocument> document = withRule(ScenarioDocument(), scriptFromFile(text));
+    const Result<std::string> script = scriptFromFile(text);
+    if (!script) {
+        return error(GOSSIP_TEXT("%1: %2"), {path, script.error().message});
+    }
+    const Result<ScenarioDocument> document = withRule(ScenarioDocument(), *script);
     if (!document) {
         return noRuleError(path);
     }

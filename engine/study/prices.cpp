@@ -4,6 +4,7 @@
 #include "engine/core/platform/files.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/core/text/text_encoding.h"
 #include "engine/core/text/utf8.h"
 
 #include <nlohmann/json.hpp>
@@ -142,7 +143,8 @@ Result<ProductionAssumptions> readPricesFile(const std::string& path)
 
 Result<ProductionAssumptions> parsePrices(const std::string& text, const std::string& path)
 {
-    const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
+    const Result<DecodedText> decoded = decodeText(text);
+    const nlohmann::json json = nlohmann::json::parse(decoded ? decoded->text : "", nullptr, false);
     if (!json.is_object()) {
         return error(GOSSIP_TEXT("%1 cannot be read as a prices file, which is a small JSON object such as %2."),
                      {path, R"({"missed_defect_cost": 5000, "false_alarm_cost": 20})"});

@@ -12,6 +12,10 @@ _gossiplab_cli()
     [[ $cword -gt 1 && ${words[1]} != -* ]] && command=${words[1]}
 
     case "$command $prev" in
+        predict\ --out | predict\ -o)
+            _filedir
+            return
+            ;;
         *\ --out | *\ -o)
             _filedir -d
             return

@@ -1781,10 +1781,6 @@
         <translation>%1はtarファイルではないか、破損しているか、途中で切れています。もう一度コピーするか、ダウンロードしてください</translation>
     </message>
     <message>
-        <source>%1 is far too large for a dataset of this kind; it is damaged or the wrong file</source>
-        <translation>%1は、この形式のデータとしては大きすぎます。破損しているか、別のファイルです</translation>
-    </message>
-    <message>
         <source>%1: its gzip data is damaged or truncated, or holds more than %2 MB</source>
         <translation>%1：gzipのデータが破損しているか、途中で切れているか、中身が%2 MBを超えています</translation>
     </message>
@@ -2915,10 +2911,6 @@
     <message>
         <source>The scenario is too large: it has %1 bytes and the limit is %2</source>
         <translation>シナリオのサイズ（%1バイト）が上限の%2バイトを超えています</translation>
-    </message>
-    <message>
-        <source>The scenario is encoded in UTF-16; save the file as UTF-8</source>
-        <translation>シナリオの文字コードがUTF-16です。UTF-8で保存してください</translation>
     </message>
     <message>
         <source>byte %1: the file contains a null byte; it must be UTF-8 text</source>
@@ -4361,10 +4353,6 @@
         <translation>%1行%2列：JSONの構文が正しくありません。この位置までのカンマ、引用符、括弧、数値を確認してください。コメントは削除し、パスの区切りには/を使用してください</translation>
     </message>
     <message>
-        <source>line %1, column %2: the text is not UTF-8; save the file as UTF-8</source>
-        <translation>%1行%2列：文字コードがUTF-8ではありません。UTF-8で保存してください</translation>
-    </message>
-    <message>
         <source>This folder has no charts. Use the folder of a run or comparison.</source>
         <translation>このフォルダーにはグラフがありません。実行または比較のフォルダーを指定してください。</translation>
     </message>
@@ -4705,10 +4693,6 @@
         <translation>%1などのファイルは使用しません。サンプルやクラスを含む場合は、展開するか、PNG画像またはCSVの表に変換してください</translation>
     </message>
     <message>
-        <source>%1, line %2: the text is not valid %3. Save the file as UTF-8</source>
-        <translation>%1の%2行目：%3のテキストとして読めません。UTF-8で保存してください</translation>
-    </message>
-    <message>
         <source>Does the column &quot;%1&quot; name the site?</source>
         <translation>列「%1」は拠点を表しますか？</translation>
     </message>
@@ -4757,18 +4741,6 @@
         <translation>%1：クラスの列が見つかりません。%2からクラスの列（dataset.import.label_column）を選んでください</translation>
     </message>
     <message>
-        <source>%1 is not text in UTF-8 or CP932. Save the table as &quot;CSV UTF-8&quot;</source>
-        <translation>%1はUTF-8またはCP932のテキストではありません。表を「CSV UTF-8」形式で保存してください</translation>
-    </message>
-    <message>
-        <source>%1 is too large. Save a part of the table, with at most %2 rows and %3 columns</source>
-        <translation>%1は大きすぎます。%2行、%3列以内になるように表の一部を保存してください</translation>
-    </message>
-    <message>
-        <source>%1, row %2: a quote is not closed in its row. Remove the quote</source>
-        <translation>%1の%2行目：引用符が行内で閉じられていません。引用符を削除してください</translation>
-    </message>
-    <message>
         <source>%1 has formulas whose results were not saved. Open it in Excel and save it again</source>
         <translation>%1には計算結果が保存されていない数式があります。Excelで開いて保存し直してください</translation>
     </message>
@@ -4781,10 +4753,6 @@
         <translation>%1の%2行目には数値がありません。表がこの行から始まる場合は見出し行（dataset.import.header_row）に指定し、そうでなければ削除してください</translation>
     </message>
     <message>
-        <source>%1, row %2: &quot;%3&quot; in the column &quot;%4&quot; is not a plain number or is an overload code. Write numbers without units or thousands separators, and leave a cell empty if it has no value</source>
-        <translation>%1の%2行目：列「%4」の「%3」は通常の数値ではないか、オーバーレンジを示す値です。数値は単位や桁区切りなしで書き、値がないセルは空欄にしてください</translation>
-    </message>
-    <message>
         <source>Which sheet holds the table?</source>
         <translation>表はどのシートにありますか？</translation>
     </message>
@@ -4795,10 +4763,6 @@
     <message>
         <source>Is &quot;%1&quot; the decimal separator in %2?</source>
         <translation>%2の「%1」は小数点ですか？</translation>
-    </message>
-    <message>
-        <source>It is always followed by three digits, so it could also separate thousands.</source>
-        <translation>後ろの数字が常に3桁なので、桁区切りの可能性もあります。</translation>
     </message>
     <message>
         <source>Are the rows in time order?</source>
@@ -4845,10 +4809,6 @@
         <translation>%1には、%3にある列「%2」がありません。フォルダーには同じ列を持つ表だけを置いてください</translation>
     </message>
     <message>
-        <source>it is a total or a statistic of other rows</source>
-        <translation>ほかの行の合計または統計値です</translation>
-    </message>
-    <message>
         <source>Is each file one site?</source>
         <translation>1つのファイルが1つの拠点ですか？</translation>
     </message>
@@ -4859,10 +4819,6 @@
     <message>
         <source>There is no table. Choose a CSV or .xlsx file</source>
         <translation>表がありません。CSVまたは.xlsxファイルを選んでください</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is &quot;%2&quot;, which is not a plain number or is an overload code</source>
-        <translation>「%1」の値「%2」は通常の数値ではないか、オーバーレンジを示す値です</translation>
     </message>
     <message>
         <source>model.init: %1 was trained on numbers in the column %2. Write them as in the earlier table, or remove model.init.</source>
@@ -4919,14 +4875,6 @@
     <message>
         <source>The character encoding of a list or table. CP932 is Shift_JIS.</source>
         <translation>リストや表の文字コードです。CP932はShift_JISのことです。</translation>
-    </message>
-    <message>
-        <source>The row that names the columns. The rows above it are skipped.</source>
-        <translation>列名が書かれている行です。それより上の行は読み飛ばします。</translation>
-    </message>
-    <message>
-        <source>The sheet of an Excel workbook. If it is empty, the first one is read.</source>
-        <translation>Excelブックのシートです。空欄の場合は最初のシートを読み込みます。</translation>
     </message>
     <message>
         <source>Whether near duplicates stay in one split, so that they do not inflate the test result.</source>
@@ -5079,10 +5027,6 @@
     <message>
         <source>Does a column name the site?</source>
         <translation>拠点を表す列はありますか？</translation>
-    </message>
-    <message>
-        <source>%1 is not UTF-8 and does not look like Japanese in CP932. Save it as &quot;CSV UTF-8&quot;, or set dataset.import.encoding to CP932 if it is Japanese</source>
-        <translation>%1はUTF-8ではなく、CP932の日本語でもないようです。「CSV UTF-8」で保存するか、日本語の場合はdataset.import.encodingをCP932にしてください</translation>
     </message>
     <message>
         <source>%1 is on a file system without working file locks; choose a folder on another one</source>
@@ -9229,6 +9173,114 @@
     <message>
         <source>The traffic includes a sum from each site that tells how much its good images vary. Their averages stay at the site.</source>
         <translation>通信量には、各拠点の良品画像のばらつきを表す集計値も含まれます。画像の平均値は拠点の外に出ません。</translation>
+    </message>
+    <message>
+        <source>The folder %1 is not read, because it exceeds the limit of %2 levels</source>
+        <translation>フォルダー%1は、上限の%2階層を超えているため読み込みません</translation>
+    </message>
+    <message>
+        <source>%1 is far too large for a dataset of this kind, whose limit is %2; it is damaged or the wrong file</source>
+        <translation>%1は、この形式のデータの上限（%2）を大きく超えています。破損しているか、別のファイルです</translation>
+    </message>
+    <message>
+        <source>%1 exceeds the limit of %2 files; it is damaged or the wrong file</source>
+        <translation>%1は、上限の%2ファイルを超えています。破損しているか、別のファイルです</translation>
+    </message>
+    <message>
+        <source>it is a total, a statistic or a heading of other rows</source>
+        <translation>ほかの行の合計、統計値、または見出しです</translation>
+    </message>
+    <message>
+        <source>row %1, column %2 exceeds the limit of %3 bytes for a cell. Shorten it</source>
+        <translation>%1行%2列のセルが、上限の%3バイトを超えています。短くしてください</translation>
+    </message>
+    <message>
+        <source>row %1 exceeds the limit of %2 columns. Save a part of the table</source>
+        <translation>%1行目が、上限の%2列を超えています。表の一部を保存してください</translation>
+    </message>
+    <message>
+        <source>the table exceeds the limit of %1 rows. Save a part of it</source>
+        <translation>表が上限の%1行を超えています。表の一部を保存してください</translation>
+    </message>
+    <message>
+        <source>by row %1, the table exceeds the limit of %2 cells. Save a part of it</source>
+        <translation>%1行目で、表が上限の%2セルを超えています。表の一部を保存してください</translation>
+    </message>
+    <message>
+        <source>the table exceeds the limit of %1 MB of text. Save a part of it</source>
+        <translation>表の文字データが、上限の%1 MBを超えています。表の一部を保存してください</translation>
+    </message>
+    <message>
+        <source>row %1: a quote is not closed in its row. Remove the quote</source>
+        <translation>%1行目：引用符が行内で閉じられていません。引用符を削除してください</translation>
+    </message>
+    <message>
+        <source>by row %1, the cells exceed the limit of %2 times the size of the workbook&apos;s XML. Save the sheet as CSV</source>
+        <translation>%1行目で、セルの内容が上限（ブックのXMLの%2倍）を超えています。シートをCSVで保存してください</translation>
+    </message>
+    <message>
+        <source>%1: its part %2 exceeds the limit of %3 MB of XML. Save the table as CSV</source>
+        <translation>%1：内部の%2が、XMLの上限の%3 MBを超えています。表をCSVで保存してください</translation>
+    </message>
+    <message>
+        <source>%1, sheet &quot;%2&quot;: %3</source>
+        <translation>%1のシート「%2」：%3</translation>
+    </message>
+    <message>
+        <source>%1, row %2: &quot;%3&quot; in the column &quot;%4&quot; can have a decimal separator or a thousands separator. Write it like the other numbers, or choose the decimal separator (dataset.import.decimal)</source>
+        <translation>%1の%2行目：列「%4」の「%3」は、小数点とも桁区切りとも読めます。ほかの数値と同じ書き方にするか、小数点を指定してください（dataset.import.decimal）</translation>
+    </message>
+    <message>
+        <source>%1, row %2: &quot;%3&quot; in the column &quot;%4&quot; is no number or is an overload code. Write numbers without units and with one kind of decimal separator, and leave a cell empty if it has no value</source>
+        <translation>%1の%2行目：列「%4」の「%3」は数値ではないか、オーバーレンジを示す値です。数値は単位を付けず、小数点の記号をそろえて書き、値がないセルは空欄にしてください</translation>
+    </message>
+    <message>
+        <source>A number such as %1 can have a decimal separator or a thousands separator.</source>
+        <translation>%1などの数値は、小数点とも桁区切りとも読めます。</translation>
+    </message>
+    <message>
+        <source>this is no text. Save the table as &quot;CSV UTF-8&quot;</source>
+        <translation>テキストではありません。表を「CSV UTF-8」形式で保存してください</translation>
+    </message>
+    <message>
+        <source>%1: the sheet &quot;%2&quot; holds no table with several columns. The sheets are %3</source>
+        <translation>%1：シート「%2」には、複数の列を持つ表がありません。シートは%3です</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which can have a decimal separator or a thousands separator</source>
+        <translation>「%1」の値「%2」は、小数点とも桁区切りとも読めます</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, which is no number or is an overload code</source>
+        <translation>「%1」の値「%2」は数値ではないか、オーバーレンジを示す値です</translation>
+    </message>
+    <message>
+        <source>These rows get no verdict, because they are totals or headings, or have none of the model&apos;s inputs: %1</source>
+        <translation>次の行は、合計や見出しの行であるか、モデルの入力が1つもないため、判定しません：%1</translation>
+    </message>
+    <message>
+        <source>line %1 is not UTF-8. Save the file as UTF-8</source>
+        <translation>%1行目の文字コードがUTF-8ではありません。UTF-8で保存してください</translation>
+    </message>
+    <message>
+        <source>the text is not valid %1. Save the file as UTF-8</source>
+        <translation>%1のテキストとして読めません。UTF-8で保存してください</translation>
+    </message>
+    <message>
+        <source>Run %1 is incomplete, because a table in %2 is damaged or was saved by another program.</source>
+        <translation>%2の表が破損しているか、ほかのプログラムで保存されているため、実行%1は途中までです。</translation>
+    </message>
+    <message>
+        <source>The row that names the columns. The rows above it are skipped. With 0, it is detected.</source>
+        <translation>列名が書かれている行です。それより上の行は読み飛ばします。0の場合は自動で検出します。</translation>
+    </message>
+    <message>
+        <source>The sheet of an Excel workbook. If it is empty, the first one that holds a table is read.</source>
+        <translation>Excelブックのシートです。空欄の場合は、表がある最初のシートを読み込みます。</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 after its end; it is damaged or the wrong file</source>
+        <translation>%1は、終端の後に%2を超えるデータがあります。破損しているか、別のファイルです</translation>
     </message>
 </context>
 <context>

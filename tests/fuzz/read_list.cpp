@@ -23,7 +23,7 @@ static std::shared_ptr<test::MemoryTree> someFolder()
     for (const char* name : {kList, "ok/1.png", "ok/2.png", "ng/3.png", "ng/部品.png", "1.png"}) {
         fuzz::must(bool(builder.addFile(name, 1, 1, entry++)));
     }
-    return std::make_shared<test::MemoryTree>(builder.finish("folder"));
+    return std::make_shared<test::MemoryTree>(builder.finish());
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

@@ -25,6 +25,7 @@ std::vector<QByteArray> fuzz::seeds()
                   QByteArray::number(row * (100 - row)) + split + (row / 8 % 2 == 0 ? ",ok\n" : ",ng\n");
     }
     return {csv, series, "a\tb\tc\n1\t1e3\tx\n2\t-,5\ty\n\n3\t\tx\nTotal\t5\t\n",
+            "Record,,\n\nNo,size,,class\n,w,h,\n1,\"1,200\",５%,OK\n2,▲3,#REF!,〃\n3,4,5%,NG\n合計,8,,\n",
             "a;\x95\x5C;c\n1,152;-9999;x\n470;2;y\n"};
 }
 
@@ -35,8 +36,9 @@ static Result<void> importAndPredict(std::span<const std::uint8_t> bytes)
     GOSSIP_TRY(table);
     const datasets::TableScan scan{{{"a.csv", std::move(*table)}}};
     const DatasetSpec spec;
-    fuzz::must(datasets::layoutOf(scan, *spec.import).columns.size() == scan.files[0].table.columns.size());
-    Result<datasets::Manifest> manifest = datasets::manifestOf(scan, spec);
+    const datasets::AnalyzedTable analyzed = *datasets::analyzeTable(scan, *spec.import, {});
+    fuzz::must(datasets::layoutOf(analyzed).columns.size() == scan.files[0].table.columns.size());
+    Result<datasets::Manifest> manifest = datasets::manifestOf(analyzed, spec, {});
     GOSSIP_TRY(manifest);
     for (const datasets::DataWarning& warning : manifest->warnings) {
         fuzz::mustBeOneSentence(warning.text);
@@ -47,12 +49,12 @@ static Result<void> importAndPredict(std::span<const std::uint8_t> bytes)
         used += sample.isUsable() ? 1U : 0U;
     }
     Dataset set;
-    GOSSIP_TRY(datasets::encodeTable(set, scan, spec, manifest->samples));
+    GOSSIP_TRY(datasets::encodeTable(set, analyzed, spec, manifest->samples, {}));
     fuzz::must(used > 0 && set.train.values.size() == used * set.shape.size() &&
                std::ranges::all_of(set.train.values, [](float value) { return std::isfinite(value); }));
     const auto rows = datasets::applyTablePreprocessing(*set.import.preprocessing.table(), bytes, "a.csv");
     GOSSIP_TRY(rows);
-    fuzz::must(rows->samples.count() == manifest->samples.size());
+    fuzz::must(rows->samples.values.size() == rows->rowNumbers.size() * set.shape.size());
     return {};
 }
 

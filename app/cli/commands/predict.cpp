@@ -9,7 +9,10 @@
 #include "cli/status_line.h"
 #include "datasets/inference/folder_watcher.h"
 #include "datasets/inference/predictor.h"
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/run/folder/cluster_result_text.h"
 
 #include <CLI/CLI.hpp>
@@ -40,6 +43,7 @@ struct PredictArguments {
     std::optional<double> threshold;
     std::string site;
     std::string heatMaps;  ///< The folder for them; empty if none are wanted.
+    std::string output;    ///< The file for the predictions; empty for standard output.
     std::string log;       ///< The CSV file of --watch.
     PredictionFormat format = PredictionFormat::text;
     bool watch = false;
@@ -369,16 +373,29 @@ int printPredictions(Predictor& predictor, const PredictArguments& arguments)
 {
     const std::unique_ptr<PredictionFormatter> formatter = makePredictionFormatter(arguments.format, predictor);
     PredictionProgressPrinter progress(predictor, arguments.quiet);
-    int exitCode = printOutput(formatter->header());
+    std::string saved;
+    const auto print = [&](const std::string& text) {
+        if (arguments.output.empty()) {
+            return printOutput(text);
+        }
+        saved += text;
+        return kExitDone;
+    };
+    int exitCode = print(formatter->header());
     predictor.run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
         progress.clear();
-        exitCode = std::max(exitCode, printOutput(formatter->formatRows(newest)));
+        exitCode = std::max(exitCode, print(formatter->formatRows(newest)));
         exitCode = std::max(exitCode, writeHeatMaps(predictor, newest, arguments.heatMaps));
         progress.update(newest, done);
         return exitCode == kExitDone && !stopRequested();
     });
     progress.clear();
-    exitCode = std::max(exitCode, printOutput(formatter->footer()));
+    exitCode = std::max(exitCode, print(formatter->footer()));
+    if (!arguments.output.empty() && !stopRequested()) {
+        if (const Result<void> written = platform::writeFileAtomically(arguments.output, saved); !written) {
+            exitCode = printDiagnostic(written.error().str(), kExitFailed);
+        }
+    }
     const bool isComplete = progress.printTotals();
     if (!isComplete || stopRequested()) {
         return kExitFailed;
@@ -434,10 +451,27 @@ Result<int> watchFolder(const ModelFilePtr& model, const InspectionRule& rule, c
     return exitCode;
 }
 
+/// Fails if the output file has no known format, or would replace an input.
+Result<PredictionFormat> formatOfOutput(const PredictArguments& arguments)
+{
+    const std::string extension = lowercaseExtension(arguments.output);
+    if (extension != "csv" && extension != "json") {
+        return error("--out: \"%1\" must end in .csv or .json", {arguments.output});
+    }
+    GOSSIP_TRY(platform::checkKeepsInput(arguments.output, arguments.model + ".json"));
+    for (const std::string& input : arguments.files) {
+        GOSSIP_TRY(platform::checkKeepsInput(arguments.output, input));
+    }
+    return extension == "csv" ? PredictionFormat::csv : PredictionFormat::json;
+}
+
 /// Prints a trained model's prediction for every file, one line each.
 /// \return The exit code: kExitFailed if a file or row could not be read or the user pressed Ctrl-C.
-Result<int> predictCommand(const PredictArguments& arguments)
+Result<int> predictCommand(PredictArguments arguments)
 {
+    if (!arguments.output.empty()) {
+        GOSSIP_TRY_ASSIGN(arguments.format, formatOfOutput(arguments));
+    }
     GOSSIP_TRY_ASSIGN(const ModelFilePtr model, ModelFile::read(arguments.model, arguments.site));
     if (!arguments.heatMaps.empty()) {
         GOSSIP_TRY(prepareHeatMapFolder(arguments, *model));
@@ -451,7 +485,9 @@ Result<int> predictCommand(const PredictArguments& arguments)
     if (arguments.threshold && predictor.rule().goodClass.empty()) {
         return printDiagnostic("--threshold needs a model with a good class, and this model has none", kExitBadInput);
     }
-    installSignalHandlers();
+    if (!model->isTabular()) {  // A table is judged in one piece, so there Ctrl-C must simply end the program.
+        installSignalHandlers();
+    }
     if (arguments.watch) {
         return watchFolder(model, rule, arguments);
     }
@@ -490,12 +526,15 @@ void addPredictCommand(CLI::App& app, int& exitCode)
                                "--csv", [arguments] { arguments->format = PredictionFormat::csv; },
                                "Print CSV with the probability of every class")
                            ->excludes(json);
+    CLI::Option* output =
+        predict->add_option("-o,--out", arguments->output, "Write the predictions to this .csv or .json file");
+    output->type_name("FILE")->excludes(json)->excludes(csv);
     CLI::Option* watch =
         predict->add_flag("--watch", arguments->watch, "Judge each image that is saved in the folder, until Ctrl-C");
     CLI::Option* log =
         predict->add_option("--log", arguments->log, "The CSV file to which --watch appends a row for each image");
     log->type_name("FILE")->needs(watch);
-    watch->needs(log)->excludes(json)->excludes(csv);
+    watch->needs(log)->excludes(json)->excludes(csv)->excludes(output);
     addQuietFlag(*predict, arguments->quiet);
     predict->footer(
         "Files are preprocessed exactly like the training data. Unreadable or skipped files and rows are "
@@ -507,7 +546,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
         "\n"
         "Examples:\n"
         "  gossiplab-cli predict results/p002/model.onnx new-images\n"
-        "  gossiplab-cli predict model.onnx part-17.jpg --threshold 1.5 --csv > out.csv\n"
+        "  gossiplab-cli predict model.onnx part-17.jpg --threshold 1.5 -o out.csv\n"
         "  gossiplab-cli predict model.onnx camera-images --watch --log line1.csv");
     predict->callback([arguments, &exitCode] { exitCode = exitCodeOf(predictCommand(*arguments)); });
 }

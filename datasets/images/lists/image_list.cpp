@@ -327,6 +327,9 @@ Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
         if (!file) {
             listed.reason = {GOSSIP_TEXT("no image, or more than one, is named \"%1\"; correct the name in the list"),
                              {listed.name}};
+            if (m_list.table.summaryCellOf(row)) {
+                listed.reason = {kSummaryReason, {}};
+            }
             listed.name = m_list.name + ':' + std::to_string(m_list.table.rowNumber(row));
             samples.push_back(std::move(listed));
         } else if (!isListed[*file] && samples[*file].isUsable()) {

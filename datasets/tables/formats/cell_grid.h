@@ -21,9 +21,9 @@ inline constexpr std::size_t kMaxCsvCellBytes = 65536;
 /// The non-empty rows of a text file or a worksheet. Cells are trimmed and have no control characters.
 class CellGrid {
 public:
-    /// Appends a row unless it is empty. Returns false if that would exceed a limit.
+    /// Appends a row unless it is empty. Fails with the row and the limit that it would exceed.
     /// \param number  The one-based row number that a spreadsheet shows.
-    [[nodiscard]] bool add(std::span<const std::string> cells, std::size_t number);
+    Result<void> add(std::span<const std::string> cells, std::size_t number);
 
     [[nodiscard]] std::size_t rowCount() const { return m_rows.size(); }
     /// Cells past the end of a row are empty.
@@ -47,7 +47,10 @@ private:
     std::vector<Row> m_rows;
 };
 
-/// Returns the error for a table that exceeds a limit.
-Error tableTooLargeError(const std::string& source);
+/// These return the errors for the limits. Like those of CellGrid, they do not name the file.
+Error tooManyColumnsError(std::size_t row);
+Error tooManyRowsError();
+Error tooManyCellsError(std::size_t row);
+Error tooMuchTextError();
 
 }  // namespace gossip::datasets

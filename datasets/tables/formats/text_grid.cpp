@@ -4,6 +4,8 @@
 #include "engine/core/text/csv_splitter.h"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 #include <vector>
 
 namespace gossip::datasets {
@@ -27,7 +29,7 @@ bool hasStrayQuote(const CsvCell& cell, char separator, std::size_t columns)
     if (cell.quotes == CsvCell::Quotes::unclosed) {
         return true;
     }
-    const bool hasLineBreak = cell.text.find_first_of("\r\n") != std::string_view::npos;
+    const bool hasLineBreak = std::ranges::any_of(cell.text, [](char c) { return c == '\r' || c == '\n'; });
     if (!hasLineBreak || columns <= 1) {
         return false;
     }
@@ -35,36 +37,29 @@ bool hasStrayQuote(const CsvCell& cell, char separator, std::size_t columns)
     return separators + 1 >= columns;
 }
 
-/// Returns the text from the first non-empty line at or after \p headerRow on.
-std::string_view skipToHeaderLine(std::string_view text, int headerRow)
+/// Returns how many of the first rows from \p headerRow on have the usual number of \p sign outside quotes, and that
+/// number.
+std::pair<int, int> countRowsThatAgree(std::string_view text, int headerRow, char sign)
 {
-    for (int row = 1; !text.empty(); ++row) {
-        const bool isEmptyLine = text.front() == '\r' || text.front() == '\n';
-        if (row >= headerRow && !isEmptyLine) {
-            break;
+    constexpr int kRows = 200;
+    std::map<int, int> rowsByCount;
+    for (int row = 1; row < headerRow + kRows && !text.empty(); ++row) {
+        int count = 0;
+        for (bool isQuoted = false; !text.empty() && (isQuoted || (text[0] != '\r' && text[0] != '\n'));) {
+            isQuoted = isQuoted != (text[0] == '"');
+            count += int(!isQuoted && text[0] == sign);
+            text.remove_prefix(1);
         }
-        text.remove_prefix(std::min(text.find_first_of("\r\n"), text.size()));
         skipDelimiter(text);
-    }
-    return text;
-}
-
-/// Returns the characters of the first row that are not between quotes.
-std::string unquotedPartOfFirstRow(std::string_view text)
-{
-    std::string unquoted;
-    bool isQuoted = false;
-    for (const char c : text) {
-        if (c == '"') {
-            isQuoted = !isQuoted;
-        } else if (!isQuoted) {
-            if (c == '\r' || c == '\n') {
-                break;
-            }
-            unquoted += c;
+        if (count > 0 && row >= headerRow) {
+            ++rowsByCount[count];
         }
     }
-    return unquoted;
+    std::pair usual(0, 0);
+    for (const auto& [count, rows] : rowsByCount) {
+        usual = std::max(usual, {rows, count});
+    }
+    return usual;
 }
 
 char separatorCharacter(const std::string& separator)
@@ -79,26 +74,27 @@ char separatorCharacter(const std::string& separator)
 
 std::string proposeSeparator(std::string_view text, int headerRow)
 {
-    const std::string header = unquotedPartOfFirstRow(skipToHeaderLine(text, headerRow));
-    const auto commas = std::ranges::count(header, ',');
-    const auto semicolons = std::ranges::count(header, ';');
-    const auto tabs = std::ranges::count(header, '\t');
-    if (tabs > 0 && tabs >= std::max(commas, semicolons)) {
+    const auto commas = countRowsThatAgree(text, headerRow, ',');
+    const auto semicolons = countRowsThatAgree(text, headerRow, ';');
+    const auto tabs = countRowsThatAgree(text, headerRow, '\t');
+    if (tabs.first > 0 && tabs >= std::max(commas, semicolons)) {
         return "tab";
     }
-    if (semicolons > 0 && semicolons >= commas) {
-        return ";";
-    }
-    return ",";
+    return semicolons.first > 0 && semicolons >= commas ? ";" : ",";
 }
 
-Result<CellGrid> splitIntoCells(std::string_view text, const std::string& separator, const std::string& source)
+Result<CellGrid> splitIntoCells(std::string_view text, const std::string& separator, const LoadProgress& progress)
 {
+    constexpr std::size_t kRowsPerReport = 256;
+    const auto size = double(text.size());
     const char sign = separatorCharacter(separator);
     CellGrid grid;
     std::string buffer;
     std::vector<std::string> cells;
     for (std::size_t row = 1; !text.empty(); ++row) {
+        if (row % kRowsPerReport == 0) {
+            GOSSIP_TRY(reportProgress(progress, 1.0 - double(text.size()) / size));
+        }
         const std::size_t previousColumns = grid.rowCount() > 0 ? grid.writtenCount(grid.rowCount() - 1) : 0;
         cells.clear();
         bool hasMore = true;
@@ -106,17 +102,15 @@ Result<CellGrid> splitIntoCells(std::string_view text, const std::string& separa
             text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
             const CsvCell cell = readCsvCell(text, 0, sign, buffer, kMaxCsvCellBytes);
             if (hasStrayQuote(cell, sign, previousColumns)) {
-                return error(GOSSIP_TEXT("%1, row %2: a quote is not closed in its row. Remove the quote"),
-                             {source, std::to_string(row)});
+                return error(GOSSIP_TEXT("row %1: a quote is not closed in its row. Remove the quote"),
+                             {std::to_string(row)});
             }
             cells.emplace_back(cell.text);
             text.remove_prefix(cell.end);
             hasMore = text.starts_with(sign);
             skipDelimiter(text);
         }
-        if (!grid.add(cells, row)) {
-            return tableTooLargeError(source);
-        }
+        GOSSIP_TRY(grid.add(cells, row));
     }
     return grid;
 }

@@ -7,6 +7,7 @@
 #include "datasets/io/zip_archive.h"
 #include "datasets/tables/formats/workbook_numbers.h"
 #include "engine/core/text/ascii.h"
+#include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 
@@ -132,17 +133,22 @@ struct WorkbookContext {
 /// `f`. The attributes are the reference `r`, the type `t` and the style `s`. Each object can be used once.
 class SheetReader {
 public:
-    SheetReader(WorkbookContext& context, CellGrid& grid) : m_context(context), m_grid(grid) {}
+    SheetReader(WorkbookContext& context, CellGrid& grid, const LoadProgress& progress)
+        : m_context(context),
+          m_grid(grid),
+          m_progress(progress)
+    {}
 
-    /// Returns false if the sheet is malformed or too large.
+    /// Returns false if the sheet is malformed, or if there is a refusal().
     bool read(std::span<const std::uint8_t> xml)
     {
         const auto onOpen = [this](std::string_view name, const XmlAttributes& attributes) { open(name, attributes); };
         const auto onClose = [this](std::string_view name, std::string_view text) { return close(name, text); };
-        return readXml(xml, {.open = onOpen, .close = onClose});
+        return readXml(xml, {.open = onOpen, .close = onClose}) && fillMergedCells();
     }
 
-    [[nodiscard]] bool isTooLarge() const { return m_isTooLarge; }
+    /// Returns the limit that the sheet exceeds, or that the reading was canceled.
+    [[nodiscard]] const std::optional<Error>& refusal() const { return m_refusal; }
     /// Libraries that cannot calculate write no result for a formula, or 0 for every one.
     [[nodiscard]] bool lacksResults() const
     {
@@ -150,6 +156,72 @@ public:
     }
 
 private:
+    /// The first column of cells that are merged over several rows, whose numbers are one-based.
+    struct MergedRows {
+        std::size_t column = 0;
+        std::size_t first = 0;
+        std::size_t last = 0;
+    };
+
+    /// \param range  Such as "B3:B8".
+    void noteMergedCells(std::string_view range)
+    {
+        const auto rowOf = [](std::string_view cell) {
+            return parseXmlIndex(cell.substr(std::min(cell.find_first_of("0123456789"), cell.size()))).value_or(0);
+        };
+        const std::size_t colon = range.find(':');
+        const MergedRows merged{.column = columnOfReference(range).value_or(kMaxCsvColumns),
+                                .first = rowOf(range.substr(0, colon)),
+                                .last = rowOf(range.substr(colon + 1))};
+        if (merged.first < merged.last && merged.column < kMaxCsvColumns) {
+            m_merged.push_back(merged);
+        }
+    }
+
+    /// The merged cells are listed after all rows, so the grid is made again.
+    bool fillMergedCells()
+    {
+        if (m_merged.empty()) {
+            return true;
+        }
+        std::ranges::sort(m_merged, {}, &MergedRows::first);
+        const CellGrid stored = std::exchange(m_grid, {});
+        std::map<std::size_t, std::pair<std::size_t, std::string_view>> running;  // The last row and value, by column.
+        auto next = m_merged.begin();
+        for (std::size_t row = 0; row < stored.rowCount() && !m_refusal; ++row) {
+            m_row = stored.number(row);
+            for (std::size_t column = 0; column < stored.filledCount(row); ++column) {
+                m_cells.emplace_back(stored.cell(row, column));
+            }
+            std::erase_if(running, [this](const auto& each) { return each.second.first < m_row; });
+            for (const auto& [column, merged] : running) {
+                m_column = column;
+                addCell(std::string(merged.second));
+            }
+            for (; next != m_merged.end() && next->first <= m_row; ++next) {
+                if (const std::string_view value = stored.cell(row, next->column);
+                    next->first == m_row && !value.empty()) {
+                    running[next->column] = {next->last, value};
+                }
+            }
+            endRow();
+        }
+        return !m_refusal;
+    }
+
+    void endRow()
+    {
+        constexpr std::size_t kRowsPerReport = 64;
+        Result<void> added = m_grid.add(m_cells, m_row);
+        if (added && ++m_endedRows % kRowsPerReport == 0) {
+            added = reportProgress(m_progress, 0.0);  // The total is unknown, so this only checks for cancellation.
+        }
+        if (!added) {
+            m_refusal = added.error();
+        }
+        m_cells.clear();
+    }
+
     void open(std::string_view name, const XmlAttributes& attributes)
     {
         m_inline.open(name);
@@ -167,6 +239,8 @@ private:
             m_style = style < m_context.styles.size() ? m_context.styles[style] : NumberStyle::plain;
             m_value.clear();
             m_isFormula = false;
+        } else if (name == "mergeCell") {
+            noteMergedCells(attributes["ref"]);
         }
     }
 
@@ -180,12 +254,9 @@ private:
         } else if (name == "c") {
             addCell(cellText());
         } else if (name == "row") {
-            if (!m_grid.add(m_cells, m_row)) {
-                m_isTooLarge = true;
-            }
-            m_cells.clear();
+            endRow();
         }
-        return !m_isMalformed && !m_isTooLarge;
+        return !m_isMalformed && !m_refusal;
     }
 
     /// Returns the text of the cell that has just ended, and notes what kind of result a formula has.
@@ -247,8 +318,15 @@ private:
         const std::size_t width = std::max(m_cells.size(), column + 1);
         // CellGrid stores a 32-bit offset for each cell, including the empty ones that lie before this one.
         const std::size_t bytes = text.size() + sizeof(std::uint32_t) * (width - m_cells.size());
-        if (bytes > m_context.cellBytesLeft || width > kMaxCsvColumns) {
-            m_isTooLarge = true;
+        if (width > kMaxCsvColumns) {
+            m_refusal = tooManyColumnsError(m_row);
+            return;
+        }
+        if (bytes > m_context.cellBytesLeft) {
+            m_refusal =
+                error(GOSSIP_TEXT("by row %1, the cells exceed the limit of %2 times the size of the workbook's "
+                                  "XML. Save the sheet as CSV"),
+                      {std::to_string(m_row), std::to_string(kCellBytesPerXmlByte)});
             return;
         }
         m_context.cellBytesLeft -= bytes;
@@ -258,6 +336,9 @@ private:
 
     WorkbookContext& m_context;
     CellGrid& m_grid;
+    const LoadProgress& m_progress;
+    std::vector<MergedRows> m_merged;
+    std::size_t m_endedRows = 0;
     std::vector<std::string> m_cells;  ///< The current row.
     std::size_t m_row = 0;             ///< One-based.
     std::size_t m_column = 0;
@@ -270,7 +351,7 @@ private:
     bool m_hasZeroResults = false;
     bool m_hasOtherResults = false;
     bool m_isMalformed = false;
-    bool m_isTooLarge = false;
+    std::optional<Error> m_refusal;
 };
 
 /// Finds and reads the parts of a workbook. Each object can be used once.
@@ -285,7 +366,7 @@ public:
         }
     }
 
-    Result<Worksheet> read(const std::string& wanted);
+    Result<Workbook> read(const std::string& wanted, const LoadProgress& progress);
 
 private:
     struct Relation {
@@ -311,6 +392,7 @@ private:
     Result<void> readSharedParts();
     Result<void> readStrings(const std::string& part);
     Result<void> readStyles(const std::string& part);
+    Result<Worksheet> readSheet(const ListedSheet& listed, const LoadProgress& progress);
 
     const ZipArchive& m_archive;
     const std::string& m_source;
@@ -330,7 +412,8 @@ Result<std::vector<std::uint8_t>> WorkbookReader::takePart(const std::string& na
     }
     const std::uint64_t size = m_archive.entries()[entry.mapped()].size;
     if (size > std::min(maxBytes, m_xmlBytesLeft)) {
-        return tableTooLargeError(m_source);
+        return error(GOSSIP_TEXT("%1: its part %2 exceeds the limit of %3 MB of XML. Save the table as CSV"),
+                     {m_source, name, formatCount(maxBytes >> 20U)});
     }
     m_xmlBytesLeft -= std::size_t(size);
     const std::size_t granted = std::min(m_ungrantedCellBytes, kCellBytesPerXmlByte * std::size_t(size));
@@ -441,50 +524,57 @@ Result<void> WorkbookReader::readStyles(const std::string& part)
     return parsePart(part, kMaxIndexPartBytes, {open, close});
 }
 
-Result<Worksheet> WorkbookReader::read(const std::string& wanted)
+Result<Worksheet> WorkbookReader::readSheet(const ListedSheet& listed, const LoadProgress& progress)
+{
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint8_t> xml, takePart(m_relations[listed.relation].part, kMaxCsvBytes));
+    Worksheet sheet{.name = listed.name};
+    SheetReader reader(m_context, sheet.cells, progress);
+    if (!reader.read(xml)) {
+        const std::optional<Error>& refusal = reader.refusal();
+        return refusal ? error(GOSSIP_TEXT("%1, sheet \"%2\": %3"), {m_source, listed.name, refusal->message})
+                       : malformed();
+    }
+    sheet.lacksResults = reader.lacksResults();
+    return sheet;
+}
+
+Result<Workbook> WorkbookReader::read(const std::string& wanted, const LoadProgress& progress)
 {
     GOSSIP_TRY(readSheetList());
     GOSSIP_TRY(readRelations());
     GOSSIP_TRY(readSharedParts());
-    Worksheet sheet;
-    std::string part;
+    Workbook book;
     for (const ListedSheet& listed : m_sheets) {
-        const Relation& relation = m_relations[listed.relation];
         // Charts and macros have sheets too.
-        if (relation.type != "worksheet" || (listed.isHidden && listed.name != wanted)) {
+        if (m_relations[listed.relation].type != "worksheet" || (listed.isHidden && listed.name != wanted)) {
             continue;
         }
-        sheet.visibleSheets.push_back(listed.name);
-        if (part.empty() && (wanted.empty() || listed.name == wanted)) {
-            sheet.name = listed.name;
-            part = relation.part;
+        book.visibleSheets.push_back(listed.name);
+        if (wanted.empty() || listed.name == wanted) {
+            GOSSIP_TRY_ASSIGN(Worksheet sheet, readSheet(listed, progress));
+            book.sheets.push_back(std::move(sheet));
         }
     }
-    if (part.empty() && !wanted.empty()) {
+    if (book.sheets.empty() && !wanted.empty()) {
         return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; the sheets are %3"),
-                     {wanted, m_source, formatNameList(sheet.visibleSheets)});
+                     {wanted, m_source, formatNameList(book.visibleSheets)});
     }
-    GOSSIP_TRY_ASSIGN(const std::vector<std::uint8_t> xml, takePart(part, kMaxCsvBytes));
-    SheetReader reader(m_context, sheet.cells);
-    if (!reader.read(xml)) {
-        return reader.isTooLarge() ? tableTooLargeError(m_source) : malformed();
+    if (book.sheets.empty()) {
+        return malformed();
     }
-    if (reader.lacksResults()) {
-        return error(GOSSIP_TEXT("%1 has formulas whose results were not saved. Open it in Excel and save it again"),
-                     {m_source});
-    }
-    return sheet;
+    return book;
 }
 
 }  // namespace
 
-Result<Worksheet> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source, const std::string& sheet)
+Result<Workbook> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source, const std::string& sheet,
+                              const LoadProgress& progress)
 {
     GOSSIP_TRY_ASSIGN(const auto archive, ZipArchive::open(bytes, source, kMaxWorkbookParts));
     if (!isWorkbookArchive(*archive)) {
         return error(GOSSIP_TEXT("%1 is a zip archive, not a table; unpack it and choose the file inside"), {source});
     }
-    return WorkbookReader(*archive, source).read(sheet);
+    return WorkbookReader(*archive, source).read(sheet, progress);
 }
 
 }  // namespace gossip::datasets

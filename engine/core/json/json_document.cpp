@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/json/json_document.h"
 
-#include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/core/text/text_encoding.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
@@ -39,11 +39,6 @@ std::vector<TextArgument> lineAndColumnAfter(std::string_view before)
 /// Returns the error for \p text, in which the parser stopped at the byte offset \p stoppedAt.
 Error syntaxError(std::string_view text, std::size_t stoppedAt)
 {
-    const std::size_t validLength = validUtf8Length(text);
-    if (validLength < text.size()) {
-        return error(GOSSIP_TEXT("line %1, column %2: the text is not UTF-8; save the file as UTF-8"),
-                     lineAndColumnAfter(text.substr(0, validLength)));
-    }
     return error(GOSSIP_TEXT("line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and "
                              "numbers up to here, remove comments, and use / in paths"),
                  lineAndColumnAfter(text.substr(0, stoppedAt)));
@@ -165,12 +160,8 @@ private:
 };
 
 /// Returns the error for a \p text that has a null byte at \p offset. UTF-16 is the usual cause.
-Error nullByteError(std::string_view text, std::size_t offset)
+Error nullByteError(std::size_t offset)
 {
-    const bool hasUtf16Mark = text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF");
-    if (hasUtf16Mark) {
-        return error(GOSSIP_TEXT("The scenario is encoded in UTF-16; save the file as UTF-8"));
-    }
     return error(GOSSIP_TEXT("byte %1: the file contains a null byte; it must be UTF-8 text"),
                  {std::to_string(offset + 1)});
 }
@@ -183,13 +174,10 @@ std::optional<JsonRejection> validateJsonText(std::string_view text)
                                  error(GOSSIP_TEXT("The scenario is too large: it has %1 bytes and the limit is %2"),
                                        {std::to_string(text.size()), std::to_string(kMaxDocumentBytes)})};
     }
-    if (text.starts_with(kByteOrderMark)) {
-        text.remove_prefix(kByteOrderMark.size());  // Editors do not count it as a column.
-    }
     // nlohmann's parser would treat a null byte as the end of the text.
     const std::size_t nullByte = text.find('\0');
     if (nullByte != std::string_view::npos) {
-        return JsonRejection{.error = nullByteError(text, nullByte), .isSyntaxError = true};
+        return JsonRejection{.error = nullByteError(nullByte), .isSyntaxError = true};
     }
     StrictJsonValidator validator(text);
     Json::sax_parse(text.begin(), text.end(), &validator);
@@ -256,6 +244,11 @@ Result<std::optional<Json>> parseIfJson(std::string_view text)
 
 Result<Json> parseStrictJson(std::string_view text)
 {
+    DecodedText decoded;
+    if (text.size() <= kMaxDocumentBytes) {  // A longer text has been cut off, perhaps within a character.
+        GOSSIP_TRY_ASSIGN(decoded, decodeText(text));
+        text = decoded.text;
+    }
     if (const std::optional<JsonRejection> rejection = validateJsonText(text)) {
         return rejection->error;
     }

@@ -23,8 +23,8 @@ inline constexpr std::size_t kMaxKeys = 1000;  ///< Per JSON object.
 /// 2^53 − 1, the largest integer that every JSON parser reads exactly.
 inline constexpr double kMaxSafeInteger = 9007199254740991.0;
 
-/// Parses one JSON value. Rejects text longer than kMaxDocumentBytes, nesting deeper than kMaxDepth, duplicate keys,
-/// NaN and Infinity.
+/// Parses one JSON value, in any encoding of decodeText(). Rejects text longer than kMaxDocumentBytes, nesting deeper
+/// than kMaxDepth, duplicate keys, NaN and Infinity.
 Result<Json> parseStrictJson(std::string_view text);
 /// Like parseStrictJson(), but returns nullopt if \p text is not JSON at all. The value of a setting is then treated
 /// as plain text.

@@ -420,10 +420,20 @@ std::string userLocale()
     return {};
 }
 
-std::optional<std::string> decodeCodePage(std::string_view text, int codePage)
+bool isLink(const std::filesystem::path& path)
 {
+    std::error_code missing;
+    return std::filesystem::is_symlink(path, missing);
+}
+
+std::optional<std::string> decodeCodePage(std::string_view text, CodePage page)
+{
+    std::string name = "CP" + std::to_string(int(page));
+    if (page == CodePage::utf16LittleEndian || page == CodePage::utf16BigEndian) {
+        name = page == CodePage::utf16BigEndian ? "UTF-16BE" : "UTF-16LE";
+    }
     std::string decoded(3 * text.size(), '\0');  // One byte becomes at most three in UTF-8.
-    iconv_t converter = ::iconv_open("UTF-8", ("CP" + std::to_string(codePage)).c_str());
+    iconv_t converter = ::iconv_open("UTF-8", name.c_str());
     if (converter == iconv_t(-1)) {
         return std::nullopt;
     }

@@ -66,8 +66,12 @@ int terminalColumns();
 std::tm localTime(std::time_t time);
 /// Returns the name of the user's locale, which starts with the language, such as "ja". It may be empty.
 std::string userLocale();
-/// Converts text from a Windows code page, 932 or 1252, to UTF-8. Returns nullopt if it is invalid.
-std::optional<std::string> decodeCodePage(std::string_view text, int codePage);
+/// The encodings that the system converts, with the numbers that Windows gives them.
+enum class CodePage { japanese = 932, utf16LittleEndian = 1200, utf16BigEndian = 1201, western = 1252 };
+/// Converts text to UTF-8. Returns nullopt if it is invalid.
+std::optional<std::string> decodeCodePage(std::string_view text, CodePage page);
+/// Returns true for a symbolic link, and for a junction, which the standard library takes for an ordinary folder.
+bool isLink(const std::filesystem::path& path);
 
 /// Returns the proxy for HTTPS in the system's settings, or an empty string. Configuration scripts are not run.
 std::string systemProxy();

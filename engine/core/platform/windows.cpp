@@ -391,11 +391,31 @@ std::string userLocale()
     return name.data();
 }
 
-std::optional<std::string> decodeCodePage(std::string_view text, int codePage)
+bool isLink(const std::filesystem::path& path)
 {
-    std::wstring wide(text.size(), L'\0');
-    wide.resize(MultiByteToWideChar(codePage, MB_ERR_INVALID_CHARS, text.data(), int(text.size()), wide.data(),
-                                    int(wide.size())));
+    WIN32_FIND_DATAW found{};
+    const HANDLE search = FindFirstFileW(path.c_str(), &found);
+    if (search == INVALID_HANDLE_VALUE) {
+        return false;
+    }
+    FindClose(search);
+    // The files of OneDrive are reparse points too, but they stand for no other name.
+    return (found.dwFileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 && IsReparseTagNameSurrogate(found.dwReserved0);
+}
+
+std::optional<std::string> decodeCodePage(std::string_view text, CodePage page)
+{
+    std::wstring wide;
+    if (page == CodePage::utf16LittleEndian || page == CodePage::utf16BigEndian) {
+        const std::size_t high = page == CodePage::utf16BigEndian ? 0 : 1;
+        for (std::size_t i = 0; i + 1 < text.size(); i += 2) {
+            wide += wchar_t(MAKEWORD(text[i + 1 - high], text[i + high]));
+        }
+    } else {
+        wide.resize(text.size());
+        wide.resize(MultiByteToWideChar(UINT(page), MB_ERR_INVALID_CHARS, text.data(), int(text.size()), wide.data(),
+                                        int(wide.size())));
+    }
     if (wide.empty() && !text.empty()) {
         return std::nullopt;
     }

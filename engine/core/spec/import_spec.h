@@ -30,11 +30,11 @@ using MergedClasses = std::vector<std::pair<std::string, std::vector<std::string
 
 /// How to parse a table or an image list. With "auto", the setting is proposed from the file.
 struct TextFormat {
-    std::string encoding = "auto";   ///< "UTF-8" or "CP932".
+    std::string encoding = "auto";   ///< "UTF-8", "UTF-16" or "CP932".
     std::string separator = "auto";  ///< The cell separator: ",", ";" or "tab".
     std::string decimal = "auto";    ///< The decimal sign: "." or ",".
-    int headerRow = 1;               ///< The row that names the columns, counted from 1. Rows above it are skipped.
-    std::string sheet = {};          ///< The sheet of a workbook; if empty, it is the first one.
+    int headerRow = 0;               ///< The row that names the columns, counted from 1; 0 proposes it.
+    std::string sheet = {};          ///< The sheet of a workbook; if empty, it is proposed.
 
     bool operator==(const TextFormat&) const = default;
 };

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/utf8.h"
-
-#include "engine/core/text/csv_header.h"
+#include "engine/core/text/ascii.h"
 
 #include <utf8proc.h>
 
@@ -37,34 +36,6 @@ void appendUtf8(std::string& text, char32_t character)
     text.append(bytes.begin(), bytes.begin() + length);
 }
 
-/// An unpaired surrogate becomes U+FFFD, and an odd last byte is dropped.
-std::string utf8FromUtf16(std::string_view bytes, bool isBigEndian)
-{
-    const auto unitAt = [&](std::size_t index) {
-        const auto first = char32_t(static_cast<unsigned char>(bytes[2 * index]));
-        const auto second = char32_t(static_cast<unsigned char>(bytes[2 * index + 1]));
-        if (isBigEndian) {
-            return char32_t(first << 8U | second);
-        }
-        return char32_t(second << 8U | first);
-    };
-    const auto isHighSurrogate = [](char32_t unit) { return unit >= 0xD800 && unit < 0xDC00; };
-    const auto isLowSurrogate = [](char32_t unit) { return unit >= 0xDC00 && unit < 0xE000; };
-    const std::size_t units = bytes.size() / 2;
-    std::string text;
-    for (std::size_t i = 0; i < units; ++i) {
-        char32_t character = unitAt(i);
-        if (isHighSurrogate(character) && i + 1 < units && isLowSurrogate(unitAt(i + 1))) {
-            ++i;
-            character = 0x10000 + ((character - 0xD800) << 10U) + (unitAt(i) - 0xDC00);
-        } else if (isHighSurrogate(character) || isLowSurrogate(character)) {
-            character = kReplacement;
-        }
-        appendUtf8(text, character);
-    }
-    return text;
-}
-
 }  // namespace
 
 std::optional<std::vector<char32_t>> decodeUtf8(std::string_view text)
@@ -85,6 +56,10 @@ std::size_t validUtf8Length(std::string_view text)
 {
     std::size_t valid = 0;
     while (valid < text.size()) {
+        if (isAscii(text[valid])) {  // Large tables have little else.
+            ++valid;
+            continue;
+        }
         const DecodedCharacter first = decodeFirstCharacter(text.substr(valid));
         if (first.length == 0) {
             break;
@@ -92,18 +67,6 @@ std::size_t validUtf8Length(std::string_view text)
         valid += first.length;
     }
     return valid;
-}
-
-std::string textFromFile(std::string_view bytes)
-{
-    const bool isBigEndian = bytes.starts_with("\xFE\xFF");
-    if (isBigEndian || bytes.starts_with("\xFF\xFE")) {
-        return utf8FromUtf16(bytes.substr(2), isBigEndian);
-    }
-    if (bytes.starts_with(kByteOrderMark)) {
-        bytes.remove_prefix(kByteOrderMark.size());
-    }
-    return std::string(bytes);
 }
 
 bool isControl(char32_t character)

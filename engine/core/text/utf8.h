@@ -17,9 +17,6 @@ std::optional<std::vector<char32_t>> decodeUtf8(std::string_view text);
 /// Returns the length in bytes of the longest prefix of \p text that is valid UTF-8.
 std::size_t validUtf8Length(std::string_view text);
 
-/// Returns the contents of a text file without a byte order mark, and converted to UTF-8 if the mark says UTF-16.
-std::string textFromFile(std::string_view bytes);
-
 /// Returns true for C0 and C1 controls, DEL, and the Unicode line and paragraph separators.
 bool isControl(char32_t character);
 

@@ -250,7 +250,8 @@ void addFeatureKeys(const Rows& rows)
 
 void addTextFormatKeys(const Rows& rows)
 {
-    rows.choice("dataset.import.encoding", GOSSIP_MEMBER(dataset.import->text.encoding), {"auto", "UTF-8", "CP932"})
+    rows.choice("dataset.import.encoding", GOSSIP_MEMBER(dataset.import->text.encoding),
+                {"auto", "UTF-8", "UTF-16", "CP932"})
         .texts(GOSSIP_TEXT("Encoding"), GOSSIP_TEXT("The character encoding of a list or table. CP932 is Shift_JIS."))
         .labels({{"auto", GOSSIP_TEXT("auto-detect")}});
     rows.choice("dataset.import.separator", GOSSIP_MEMBER(dataset.import->text.separator), {"auto", ",", ";", "tab"})
@@ -265,12 +266,13 @@ void addTextFormatKeys(const Rows& rows)
                GOSSIP_TEXT("The decimal separator of the numbers in a table. Usually it is detected."))
         .labels(
             {{"auto", GOSSIP_TEXT("auto-detect")}, {".", GOSSIP_TEXT(". (period)")}, {",", GOSSIP_TEXT(", (comma)")}});
-    rows.number("dataset.import.header_row", GOSSIP_MEMBER(dataset.import->text.headerRow), 1, 1000)
+    rows.number("dataset.import.header_row", GOSSIP_MEMBER(dataset.import->text.headerRow), 0, 1000)
         .texts(GOSSIP_TEXT("Header row"),
-               GOSSIP_TEXT("The row that names the columns. The rows above it are skipped."));
+               GOSSIP_TEXT("The row that names the columns. The rows above it are skipped. With 0, it is detected."));
     rows.text("dataset.import.sheet", GOSSIP_MEMBER(dataset.import->text.sheet), 0, kMaxColumnNameLength)
-        .texts(GOSSIP_TEXT("Sheet"),
-               GOSSIP_TEXT("The sheet of an Excel workbook. If it is empty, the first one is read."));
+        .texts(
+            GOSSIP_TEXT("Sheet"),
+            GOSSIP_TEXT("The sheet of an Excel workbook. If it is empty, the first one that holds a table is read."));
 }
 
 void addSplitKeys(const Rows& rows)

@@ -282,7 +282,8 @@ void TestCliPredict::tableRowsArePredicted()
     write(QStringLiteral("logs/a.csv"), "width,colour\n# first lot\n2,red\n39,red\n3,blue\nAverage,\n");
     const Ended logged = cli({"predict", model, "logs", "--quiet"});
     QCOMPARE(linesOf(logged).size(), 3);
-    QVERIFY2(logged.err.contains(QStringLiteral("2 of 5 rows could not be classified")), qPrintable(logged.err));
+    QVERIFY2(logged.err.contains(QStringLiteral("1 of 4 rows could not be classified")), qPrintable(logged.err));
+    QVERIFY2(logged.err.contains(QStringLiteral("get no verdict, because they are totals")), qPrintable(logged.err));
     const Ended strict = cli({"predict", model, "new.csv", "--threshold", "-1000", "--quiet"});
     QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")), qPrintable(strict.out));
     QVERIFY2(strict.out.contains(QStringLiteral(" score ")), qPrintable(strict.out));

@@ -58,7 +58,7 @@ Answers answersOf(const Ended& ended)
 {
     const QByteArray text = ended.out.toUtf8();
     const auto table = datasets::readCsv({reinterpret_cast<const std::uint8_t*>(text.data()), std::size_t(text.size())},
-                                         "output", {"UTF-8", ",", "."});
+                                         "output", {"UTF-8", ",", ".", 1});
     Answers answers;
     for (std::size_t row = 0; table && row < table->rowCount(); ++row) {
         const auto cell = [&](const std::string& name) {
@@ -292,7 +292,7 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
 
     // Both refuse the same rows.
     write("odd.csv", "tool;型　式;load\nt1;H;OVER\nt1;H;9,9E+37\nt1;H;65 "
-                     "Ω\nt1;H;-99999\nt1;H\nt1;H;>64\nt1;H;1.200,5\nt1;H;80000,5\n");
+                     "Ω\nt1;H;-99999\nt1;H\nt1;H;>64\nt1;H;1.20,5\nt1;H;80000,5\n");
     for (const Ended& odd :
          {python({"table/model.onnx.py", "odd.csv"}), cli({"predict", "table/model.onnx", "odd.csv", "--csv"})}) {
         QCOMPARE(odd.code, 1);
@@ -314,7 +314,8 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     write("thousands.csv", "tool;型　式;load\nt1;H;1.950\nt2;M;10\n");
     for (const Ended& ended : {python({"table/model.onnx.py", "thousands.csv"}),
                                cli({"predict", "table/model.onnx", "thousands.csv", "--csv"})}) {
-        QCOMPARE(answersOf(ended).keys(), QStringList{"thousands.csv3"});
+        QCOMPARE(answersOf(ended)["thousands.csv2"].verdict, QString("NG"));
+        QCOMPARE(answersOf(ended)["thousands.csv3"].verdict, QString("OK"));
     }
 }
 

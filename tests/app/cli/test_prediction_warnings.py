@@ -17,7 +17,7 @@ import numpy as np
 from PIL import Image
 
 # These refuse a file or a row, or name a part of another text. The script reads no workbooks.
-NO_WARNINGS = ("bits", "floating-point numbers", "not a number", "overload", "Only the sheet")
+NO_WARNINGS = ("bits", "floating-point numbers", "not a number", "overload", "thousands separator", "get no verdict", "Only the sheet")
 
 
 def warnings_of_predict():

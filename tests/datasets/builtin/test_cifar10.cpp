@@ -191,8 +191,7 @@ void TestCifar10::hostileArchivesAreOneSentence_data()
     const QByteArray packed = idxfiles::gzip(good);
     const QString damaged =
         QStringLiteral("%1 is not a tar archive, or it is damaged or truncated; copy or download it again");
-    const QString large =
-        QStringLiteral("%1 is far too large for a dataset of this kind; it is damaged or the wrong file");
+    const QString large = QStringLiteral("%1 has more than 16.8 MB after its end; it is damaged or the wrong file");
     QTest::newRow("cut off") << good.left(20000) << damaged;
     QTest::newRow("gzip cut off") << packed.left(packed.size() / 2)
                                   << "%1 has truncated gzip data; copy or download it again";

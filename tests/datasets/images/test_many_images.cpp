@@ -136,7 +136,7 @@ void TestManyImages::aMillionNames()
     QVERIFY(!oneMore);
     QCOMPARE(QString::fromStdString(oneMore.error().str()),
              QStringLiteral("There are more than 1000000 files; choose a folder that contains only the images"));
-    const auto tree = std::make_shared<test::MemoryTree>(builder.finish("folder"));
+    const auto tree = std::make_shared<test::MemoryTree>(builder.finish());
     const auto scan = datasets::scanImages({tree, true}, {});
     QVERIFY(scan);
     const auto found = datasets::manifestOf(*scan, {});

@@ -45,7 +45,7 @@ datasets::Source sourceOf(const QString& layout)
         }
         contents[names.front().toStdString()].assign(text.begin(), text.end());
     }
-    const auto tree = std::make_shared<test::MemoryTree>(builder.finish("data"));
+    const auto tree = std::make_shared<test::MemoryTree>(builder.finish());
     tree->contents = contents;
     return {tree, true};
 }

@@ -40,12 +40,23 @@ inline datasets::TableScan scanOfTables(const std::vector<std::pair<std::string,
     return scan;
 }
 
+inline datasets::Layout layoutOfTables(const datasets::TableScan& scan)
+{
+    return datasets::layoutOf(*datasets::analyzeTable(scan, {}, {}));
+}
+
+inline Result<datasets::Manifest> manifestOfTables(const datasets::TableScan& scan, const DatasetSpec& spec = {})
+{
+    return datasets::manifestOf(*datasets::analyzeTable(scan, *spec.import, {}), spec, {});
+}
+
 /// Converts a table to a dataset in which every usable row is a training sample, unless the table gives its split.
 /// Only the training samples have labels. Aborts the test if that fails.
 inline Dataset trainingSetFromTable(const QByteArray& csv, const DatasetSpec& spec = {})
 {
     const datasets::TableScan scan = scanOfTables({{"a.csv", csv}}, spec.import->text);
-    Result<datasets::Manifest> manifest = datasets::manifestOf(scan, spec);
+    const datasets::AnalyzedTable table = *datasets::analyzeTable(scan, *spec.import, {});
+    Result<datasets::Manifest> manifest = datasets::manifestOf(table, spec, {});
     if (!manifest) {
         qFatal("%s", manifest.error().str().c_str());
     }
@@ -62,7 +73,7 @@ inline Dataset trainingSetFromTable(const QByteArray& csv, const DatasetSpec& sp
             data.train.labels.push_back(std::uint16_t(std::distance(classes.begin(), classes.find(sample.foundClass))));
         }
     }
-    if (const Result<void> encoded = datasets::encodeTable(data, scan, spec, manifest->samples); !encoded) {
+    if (const Result<void> encoded = datasets::encodeTable(data, table, spec, manifest->samples, {}); !encoded) {
         qFatal("%s", encoded.error().str().c_str());
     }
     return data;

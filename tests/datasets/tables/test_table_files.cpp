@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/proposal/inspect.h"
+#include "datasets/tables/cell_numbers.h"
 #include "datasets/tables/formats/workbook_numbers.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/text/string_utils.h"
@@ -76,7 +77,12 @@ private Q_SLOTS:
     void theFormatIsProposed();
     void theHeaderRowCanBeChosen();
     void quotesAreChecked();
-    void onlyPlainNumbersAreRead();
+    void numbersAreReadAsShown();
+    void theHeaderIsFound_data();
+    void theHeaderIsFound();
+    void theDecimalSignIsTheLikelyOne_data();
+    void theDecimalSignIsTheLikelyOne();
+    void aDittoMarkWithoutAValueIsEmpty();
     void choosesTheSheet();
     void formulasWithoutResultsAreRefused();
     void workbookCellsBecomeText();
@@ -100,17 +106,18 @@ private:
 
 void TestTableFiles::theFormatIsProposed()
 {
-    QVERIFY((test::readCsv("\xEF\xBB\xBFx,y\n1.5,2\n")->format == TextFormat{"UTF-8", ",", "."}));
-    QVERIFY((test::readCsv("x\ty\r\n1.5\t2\r\n")->format == TextFormat{"UTF-8", "tab", "."}));
+    QVERIFY((test::readCsv("\xEF\xBB\xBFx,y\n1.5,2\n")->format == TextFormat{"UTF-8", ",", ".", 1}));
+    QVERIFY((test::readCsv("x\ty\r\n1.5\t2\r\n")->format == TextFormat{"UTF-8", "tab", ".", 1}));
     const auto japanese = test::readCsv("x;\x95\x5C\n1,5;2\n");
-    QVERIFY((japanese->format == TextFormat{"CP932", ";", ","}));
+    QVERIFY((japanese->format == TextFormat{"CP932", ";", ",", 1}));
     QCOMPARE(outline(japanese), "x|表: 1");
     const QByteArray western = "x;Qualit\xE4t\n1;2\n";
-    QVERIFY(outline(test::readCsv(western)).contains("CSV UTF-8"));
+    QCOMPARE(outline(test::readCsv(western)), "a.csv: line 1 is not UTF-8. Save the file as UTF-8");
     QVERIFY(test::readCsv(western, {.encoding = "CP932"}));
     QCOMPARE(outline(test::readCsv("a;b,c\n1;2,3\n", {.separator = ","})), "a;b|c: 1");
     QCOMPARE(outline(test::readCsv("x,,x,,\n1,2,3,,\n")), "x|column 2|x (2): 1");
-    QVERIFY(outline(test::readCsv(QByteArray::fromHex("fffe78002c007900"))).contains("UTF-8"));
+    QCOMPARE(outline(test::readCsv(QByteArray::fromHex("fffe78002c007900"))), "x|y: 0");
+    QVERIFY(outline(test::readCsv(QByteArray::fromHex("78002c007900"))).contains("this is no text"));
 }
 
 void TestTableFiles::theHeaderRowCanBeChosen()
@@ -131,16 +138,94 @@ void TestTableFiles::quotesAreChecked()
     }
 }
 
-void TestTableFiles::onlyPlainNumbersAreRead()
+void TestTableFiles::numbersAreReadAsShown()
 {
-    for (const char* cell : {"1.5", "+1.5", "15e-1", ".15E+1"}) {
-        QCOMPARE(parsePlainNumber(cell, "."), std::optional(1.5));
+    for (const char* cell : {"1.5", "+1.5", "15e-1", ".15E+1", "１．５", "150%", "150 ％", "$1.50", "¥1.5", "1.5円"}) {
+        QCOMPARE(parseShownNumber(cell, '.'), std::optional(1.5));
     }
-    QCOMPARE(parsePlainNumber("-1,5", ","), std::optional(-1.5));
-    QVERIFY(!parsePlainNumber("1.5", ","));
-    for (const char* cell : {"", "1,152", "5 mm", "5%", ">64", "(3)", "inf", "nan", "9.9E+37", "0x10", "+-1"}) {
-        QVERIFY2(!parsePlainNumber(cell, "."), cell);
+    for (const char* cell :
+         {"-1,234,567.5", "▲1,234,567.5", "−1'234'567.5", "-\\1,234,567.5", "－１，２３４，５６７．５"}) {
+        QCOMPARE(parseShownNumber(cell, '.'), std::optional(-1234567.5));
     }
+    for (const char* cell : {"-1234,5", "-1.234,5", "-1\u00A0234,50 €"}) {
+        QCOMPARE(parseShownNumber(cell, ','), std::optional(-1234.5));
+    }
+    QVERIFY(parseShownNumber("55.4%", '.') == 0.554);  // A workbook stores exactly this.
+    QVERIFY(!parseShownNumber("1.5", ','));
+    for (const char* cell :
+         {"",        "1,15", "0,152", "1234,567", "1,2345", "5 mm", ">64", "(3)", "inf",     "nan",
+          "9.9E+37", "0x10", "+-1",   "10²",      "①",      "%",    "$",   "▲",   "100 200", "1.2.3"}) {
+        QVERIFY2(!parseShownNumber(cell, '.'), cell);
+    }
+    for (const char* cell : {"", "－", "ー", "—", "#DIV/0!", "Ｎ／Ａ"}) {
+        QVERIFY2(isMissingNumber(cell), cell);
+    }
+    QVERIFY(!isMissingNumber("OVER"));
+}
+
+void TestTableFiles::theHeaderIsFound_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char* name, const QByteArray& top, const QByteArray& body, const char* expected) {
+        QTest::newRow(name) << top + body << QString::fromUtf8(expected);
+    };
+    const char* const plain = "ohm|temp|result: 40";
+    row("a title with another separator", "Test, March\n\nohm;temp;result\n", dataRows(40, ";"), plain);
+    row("notes as wide as the table", "Model,LX,\nDate:,May,Lee\nohm,temp,result\n", dataRows(40), plain);
+    row("Excel's hint", "sep=;\nohm;temp;result\n", dataRows(40, ";"), plain);
+    row("a long preamble", QByteArray("gain,7\n").repeated(60) + "ohm,temp,result\n", dataRows(400),
+        "ohm|temp|result: 400");
+    row("units", "ohm,temp,result\nΩ,°C,\n", dataRows(40), "ohm|temp|result: 41");
+    row("numbers as names", "Spectra,,\n400,410,result\n", dataRows(40), "400|410|result: 40");
+    row("a first row without numbers", "ohm,temp,result\nn/a,n/a,NG\n", dataRows(40), "ohm|temp|result: 41");
+    row("row names", ",file,label\n", "0,a.png,OK\n1,b.png,NG\n", "column 1|file|label: 2");
+    row("a list", "Record,March,\nfile,label,site\n", "1.png,OK,A\n2.png,NG,B\n3.png,NG,B\n", "file|label|site: 3");
+    row("only text", "color,shape,class\n", "red,round,OK\nblue,flat,NG\n", "color|shape|class: 2");
+    row("two rows", "size,,result\nwidth,height,\n", dataRows(40), "width|height|result: 40");
+}
+
+void TestTableFiles::theHeaderIsFound()
+{
+    QFETCH(QByteArray, text);
+    QTEST(outline(test::readCsv(text)), "expected");
+}
+
+void TestTableFiles::theDecimalSignIsTheLikelyOne_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QString>("expected");  // The first column, and a question mark if the user is asked.
+    const auto row = [](const char* name, const QByteArray& text, const QString& expected) {
+        QTest::newRow(name) << text << expected;
+    };
+    row("thousands among points", "a,b\n\"1,488\",2.5\n987,3\n", "1488 987");
+    row("nothing but thousands", "a,b\n\"1,488\",2\n987,3\n", "1488 987?");
+    row("thousands among commas", "a;b\n1.488;2,5\n987;3\n", "1488 987");
+    row("three decimals", "a;b\n1,488;2,5\n2;3\n", "1.488 2");
+    row("nothing but three decimals", "a;b\n1,488;2\n1,502;3\n", "1.488 1.502?");
+    row("a comma among whole numbers", "a;b\n1,488;2,5\n987;3\n", "none 987");
+    row("a mistyped point", "a,b\n\"12,500\",2\n12.4,3\n12.7,3\n", "none 12.4 12.7");
+    row("a mistyped comma", "a;b\n50.123;2\n50.124;3\n50,1;3\n", "50.123 50.124 none?");
+    row("the usual point", "a,b\n1.488,2\n987,3\n", "1.488 987");
+}
+
+void TestTableFiles::theDecimalSignIsTheLikelyOne()
+{
+    QFETCH(QByteArray, text);
+    const auto table = test::readCsv(text);
+    QStringList numbers;
+    for (std::size_t row = 0; row < table->rowCount(); ++row) {
+        const std::optional<double> number = table->number(row, 0);
+        numbers << (number ? QString::number(*number) : "none");
+    }
+    QTEST(numbers.join(' ') + (table->ambiguousNumber.empty() ? "" : "?"), "expected");
+}
+
+void TestTableFiles::aDittoMarkWithoutAValueIsEmpty()
+{
+    const auto table = test::readCsv("x,site\n1,〃\n2,A\n3,\n4,〃\n");
+    QCOMPARE(rowText(*table, 0), "1|");
+    QCOMPARE(rowText(*table, 3), "4|A");
 }
 
 void TestTableFiles::choosesTheSheet()
@@ -156,7 +241,7 @@ void TestTableFiles::choosesTheSheet()
     QCOMPARE(test::readCsv(file)->sheets, (std::vector<std::string>{"測定", "June"}));
     QCOMPARE(outline(test::readCsv(file, {.sheet = "June"})), "ohm|result: 20");
     QVERIFY(outline(test::readCsv(file, {.sheet = "May"})).contains("no sheet \"May\""));
-    const auto manifest = manifestOf(test::scanOfTables({{"a.xlsx", file}}), DatasetSpec());
+    const auto manifest = test::manifestOfTables(test::scanOfTables({{"a.xlsx", file}}), DatasetSpec());
     QCOMPARE(manifest->questions.at(0).choices.at(1).settings.at(0), std::string("dataset.import.sheet=\"June\""));
 }
 
@@ -186,8 +271,9 @@ void TestTableFiles::workbookCellsBecomeText()
                              "<c t='e'><f>1/0</f><v>#DIV/0!</v></c><c t='str'><f>A1</f><v>NG</v></c>"
                              "<c s='1'><v>45292</v></c><c s='2'><v>45292.75</v></c><c s='3'><v>0.5</v></c>"
                              "<c s='4'><v>10000000.123456789</v></c><c s='5'><v>0.07</v></c>";
-    const auto table = test::readCsv(
-        user_files::workbook("<row><c r='N1'><v>1</v></c></row><row>" + cells + "</row>", strings, styles));
+    const auto table = test::readCsv(user_files::workbook("<row>" + QByteArray("<c t='s'><v>0</v></c>").repeated(14) +
+                                                              "</row><row>" + cells + "</row>",
+                                                          strings, styles));
     QVERIFY2(table, qPrintable(outline(table)));
     QCOMPARE(rowText(*table, 0), "判定|a & b|x||50.1|100000|TRUE|#DIV/0!|NG|2024-01-01|2024-01-01 18:00:00|12:00:00|"
                                  "10000000.12345679|0.07");
@@ -213,7 +299,8 @@ void TestTableFiles::hostileWorkbooksAreRefused()
     const QByteArray longString = "<si><t>" + QByteArray(100'000, 'x') + "</t></si>";
     for (const QByteArray& large : {workbook("<row><c r='XFD1'><v>1</v></c></row>"),
                                     workbook("<row>" + cell.repeated(4000) + "</row>", longString)}) {
-        QVERIFY(outline(test::readCsv(large)).contains("is too large"));
+        QVERIFY(outline(test::readCsv(large)).contains("a.csv, sheet \"Data\": "));
+        QVERIFY(outline(test::readCsv(large)).contains(" the limit of "));
     }
 }
 

@@ -85,7 +85,16 @@ private Q_SLOTS:
                 outcomes += '.';
             }
         }
-        QCOMPARE(outcomes, QByteArray("xxxxxxwww."));
+        QCOMPARE(outcomes, QByteArray("xxxxwxwww."));
+    }
+
+    void aStatisticGetsNoVerdictUnlessItIsAKnownCategory()
+    {
+        const Dataset data =
+            test::trainingSetFromTable("x,mode,class\n" + QByteArray("1,max,a\n5,eco,b\n").repeated(8));
+        const auto rows = prepared(data, "x,mode\n2,max\n3,eco\n2.5,average\n");
+        QCOMPARE(rows->rowNumbers, (std::vector<std::size_t>{2, 3}));
+        QVERIFY(rows->notes.at(0).str().ends_with("\"4\""));
     }
 
     void hostilePreprocessingIsRefused()

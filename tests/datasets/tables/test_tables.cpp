@@ -56,7 +56,7 @@ DatasetSpec specWith(const std::vector<std::string>& settings)
 Result<Manifest> manifestFor(const QByteArray& csv, const std::vector<std::string>& settings = {})
 {
     const DatasetSpec spec = specWith(settings);
-    return manifestOf(test::scanOfTables({{"a.csv", csv}}, spec.import->text), spec);
+    return test::manifestOfTables(test::scanOfTables({{"a.csv", csv}}, spec.import->text), spec);
 }
 
 QString refusalOf(const Result<Manifest>& manifest)
@@ -89,7 +89,7 @@ private Q_SLOTS:
     void filesThatAreCalledSitesAreNotAskedAbout()
     {
         const auto scan = test::scanOfTables({{"site_A.csv", plain()}, {"site_B.csv", plain()}});
-        const Result<Manifest> manifest = manifestOf(scan, DatasetSpec());
+        const Result<Manifest> manifest = test::manifestOfTables(scan, DatasetSpec());
         QVERIFY(manifest->questions.empty());
         QCOMPARE(manifest->samples.back().site, std::string("site_B"));
     }
@@ -140,7 +140,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, csv);
         QFETCH(int, role);
-        const Column column = layoutOf(test::scanOfTables({{"a.csv", csv}}), ImportSpec()).columns.at(0);
+        const Column column = test::layoutOfTables(test::scanOfTables({{"a.csv", csv}})).columns.at(0);
         QCOMPARE(int(column.role), role);
         QCOMPARE(column.reason.text.empty(), column.role != Role::unused);
     }
@@ -151,7 +151,7 @@ private Q_SLOTS:
             const QByteArray csv = table(name + ",size,result", [&](int i) {
                 return cell(i) + ',' + text(i % 3 * step + i * 37 % 101) + ',' + verdict(i);
             });
-            return layoutOf(test::scanOfTables({{"a.csv", csv}}), ImportSpec()).columns.at(0).role;
+            return test::layoutOfTables(test::scanOfTables({{"a.csv", csv}})).columns.at(0).role;
         };
         const Cell code = [](int i) { return text(4711 + i % 3); };
         const Cell word = [](int i) { return "K" + text(i % 3); };
@@ -248,20 +248,21 @@ private Q_SLOTS:
         QVERIFY(question.kind == Kind::format);
         QVERIFY(!question.isSafe);
         QVERIFY(manifestFor(csv, question.choices[0].settings)->questions.empty());
-        QVERIFY(refusalOf(manifestFor(csv, question.choices[1].settings)).contains("thousands separators"));
+        QVERIFY(manifestFor(csv, question.choices[1].settings)->questions.empty());
+        QCOMPARE(test::trainingSetFromTable(csv, specWith(question.choices[0].settings)).train.values.at(0), 1100.0F);
+        QCOMPARE(test::trainingSetFromTable(csv, specWith(question.choices[1].settings)).train.values.at(0), 1.1F);
     }
 
     void refusalsNameThePlace_data()
     {
         QTest::addColumn<QByteArray>("csv");
         QTest::addColumn<QString>("words");
-        for (const char* odd : {"OVER", ">64", "9.9E+37", "#DIV/0!"}) {
+        for (const char* odd : {"OVER", ">64", "9.9E+37"}) {
             QTest::newRow(odd) << with("x", [odd](int i) { return i == 5 ? QByteArray(odd) : text(i % 7); })
                                << "a.csv, row 7";
         }
         QTest::newRow("units") << with("x", [](int i) { return text(i) + ".5 mm"; }) << "row 2: \"0.5 mm\"";
-        QTest::newRow("preamble") << QByteArray("Title\n" + plain()) << "header_row";
-        QTest::newRow("padded preamble") << QByteArray("Title,\n" + plain()) << "row 2 has no numbers";
+        QTest::newRow("a second header") << QByteArray("a,b\n" + plain()) << "row 2 has no numbers";
         QTest::newRow("row names") << with("", text).mid(1)
                                    << "3 cells, but the table has 2 columns. Add any missing name";
         QTest::newRow("no header") << plain().mid(11) << "row 1 holds data";
@@ -319,20 +320,21 @@ private Q_SLOTS:
     void filesAreSitesOrSplits()
     {
         const TableScan sites = test::scanOfTables({{"data/Nagoya.csv", plain()}, {"data/Osaka.csv", plain()}});
-        const Result<Manifest> asked = manifestOf(sites, DatasetSpec());
+        const Result<Manifest> asked = test::manifestOfTables(sites, DatasetSpec());
         QCOMPARE(asked->samples.back().name, std::string("data/Osaka.csv, row 201"));
         QCOMPARE(asked->samples.back().site, std::string("Osaka"));
-        const Result<Manifest> combined = manifestOf(sites, specWith(asked->questions.at(0).choices.at(1).settings));
+        const Result<Manifest> combined =
+            test::manifestOfTables(sites, specWith(asked->questions.at(0).choices.at(1).settings));
         QVERIFY(combined->questions.empty());
         QVERIFY(combined->samples.back().site.empty());
 
-        const auto split =
-            manifestOf(test::scanOfTables({{"a_test.csv", plain()}, {"a_train.csv", plain()}}), DatasetSpec());
+        const auto split = test::manifestOfTables(
+            test::scanOfTables({{"a_test.csv", plain()}, {"a_train.csv", plain()}}), DatasetSpec());
         QVERIFY(split->questions.empty());
         QVERIFY(split->samples.front().givenSplit == Split::test);
 
         const TableScan unlike = test::scanOfTables({{"a.csv", plain()}, {"b.csv", plain().replace("ohm", "volt")}});
-        QVERIFY(refusalOf(manifestOf(unlike, DatasetSpec())).startsWith("b.csv lacks the column \"ohm\""));
+        QVERIFY(refusalOf(test::manifestOfTables(unlike, DatasetSpec())).startsWith("b.csv lacks the column \"ohm\""));
     }
 };
 

@@ -169,7 +169,7 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("tag", "en.md", "Now each", "<b>Now</b> each", "links and HTML are not supported");
     row("too long", "ja.md", "自分から行う交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
         "is 120 columns wide but must be 1 to 100");
-    row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 43: this is not plain text");
+    row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md: line 43 is not UTF-8");
 }
 
 void TestLesson::errorsAreReportedWithTheirLocation()

@@ -19,9 +19,8 @@ row("comma before the end", R"({"name": "日本", "seed": 1, })", invalidJsonAt(
 row("comma missing", R"({"name": "日本" "seed": 1})", invalidJsonAt(1, 20));
 row("path with single backslashes", R"({"dataset": {"path": "C:\data"}})", invalidJsonAt(1, 26));
 row("quotation mark missing", "{\"name\": \"a,\n\"seed\": 1}", invalidJsonAt(1, 13));
-row("Shift_JIS", QByteArray("{\"seed\": 1,\n \"name\": \"\x93\xFA\x96{\"}"), "line 2, column 11: the text is not UTF-8; save the file as UTF-8");
-row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1, column 14: the text is not UTF-8; save the file as UTF-8");
-row("UTF-16", QByteArray("\xFF\xFE{\0}\0", 6), "The scenario is encoded in UTF-16; save the file as UTF-8");
+row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1 is not UTF-8. Save the file as UTF-8");
+row("UTF-16 that is cut off", QByteArray("\xFF\xFE{\0}", 5), "the text is not valid UTF-16. Save the file as UTF-8");
 row("byte order mark", "\uFEFF{,}", invalidJsonAt(1, 2));
 row("zero byte", QByteArray("{}\0{", 4), "byte 3: the file contains a null byte; it must be UTF-8 text");
 row("a list", "[]", "The scenario is []; it must be a JSON object such as {\"schema_version\": 1}");

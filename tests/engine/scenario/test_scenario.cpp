@@ -82,7 +82,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                                "file_column": "", "label_column": "", "site_column": "", "part_column": "", "product_column": "", "split_column": "",
                                "good_class": "", "skip_masks": "ask", "files_are_sites": "ask", "classes": {}, "exclude": [],
                                "leave_out": [], "missing": "fill", "encoding": "auto", "separator": "auto", "decimal": "auto",
-                               "header_row": 1, "sheet": ""},
+                               "header_row": 0, "sheet": ""},
                     "split": {"test_share": 0.2, "validation_share": 0, "seed": 1, "keep_similar_together": "ask",
                               "time_order": "ask"},
                     "surface": {"count": 3000, "plants": 3, "noise": 0.01, "imbalance": 1}},

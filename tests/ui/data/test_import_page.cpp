@@ -233,6 +233,9 @@ private Q_SLOTS:
     void thePreviewRepairsATableThatFails()
     {
         drop({{"parts.csv", "Inspection report\n" + measurements(';')}}, "parts.csv");
+        QCOMPARE(user::control<QSpinBox>(window(), "Header row").value(), 2);
+        user::control<QSpinBox>(window(), "Header row").setValue(1);
+        settle();
         QVERIFY(!user::control<QPushButton>(window(), "Start the study").isEnabled());
         user::control<QSpinBox>(window(), "Header row").setValue(2);
         settle();

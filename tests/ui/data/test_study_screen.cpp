@@ -722,7 +722,7 @@ void TestStudyScreen::theOtherVerdictsAreShown_data()
     QTest::addColumn<QByteArray>("table");
     QTest::addColumn<QStringList>("sentences");
     QTest::newRow("check the data") << easyTable(300, true)
-                                    << QStringList{"Check the data before", "really a class?", "correct the data"};
+                                    << QStringList{"Check the data before", "really a class?", "answer the question"};
     QTest::newRow("alone") << easyTable(1500, false)
                            << QStringList{"A site’s own model misses 0 %", "little or nothing"};
     QTest::newRow("open") << easyTable(42, false) << QStringList{"The shared model", "too few samples to tell"};

@@ -24,7 +24,7 @@ namespace {
 using ColumnRole = datasets::Column::Role;
 
 constexpr int kPreviewRows = 5;
-constexpr int kMaxPreviewHeaderRow = 100;
+constexpr int kMaxPreviewHeaderRow = 1000;
 constexpr Px kPreviewRoleHeight(30);
 constexpr Px kPreviewRowHeight(22);
 constexpr Px kPreviewColumnWidth(150);
@@ -72,6 +72,7 @@ TablePreview::TablePreview(ImportSession& session, QWidget* parent)
     m_decimal.box->addItem(tr("comma (1,5)"), QStringLiteral(","));
     m_encoding = addChoice(tr("Encoding"), &TextFormat::encoding);
     m_encoding.box->addItem(QStringLiteral("UTF-8"), QStringLiteral("UTF-8"));
+    m_encoding.box->addItem(QStringLiteral("UTF-16"), QStringLiteral("UTF-16"));
     m_encoding.box->addItem(QStringLiteral("Shift_JIS (CP932)"), QStringLiteral("CP932"));
     m_formatRow->addStretch(1);
 
@@ -162,7 +163,7 @@ void TablePreview::showFormat()
     m_encoding.group->setVisible(!isWorkbook);
     m_decimal.group->setVisible(source.kind == datasets::SourceKind::table && !isWorkbook);
     const QSignalBlocker blocker(m_headerRow);
-    m_headerRow->setValue(asked.headerRow);
+    m_headerRow->setValue(asked.headerRow > 0 ? asked.headerRow : source.text.headerRow);
 }
 
 /// The rows start just above the header, so that they follow it down a file that has a long title.

@@ -45,8 +45,8 @@ Result<void> checkRuleOf(const ProtocolSpec& spec);
 /// Returns the text that the protocol kRuleId runs for \p spec, which is the default if ProtocolSpec::script is empty.
 const std::string& scriptOf(const ProtocolSpec& spec);
 
-/// Returns the text of a rule's file as a scenario holds it: like textFromFile(), and without carriage returns.
-std::string scriptFromFile(std::string_view bytes);
+/// Returns the text of a rule's file as a scenario holds it: by decodeText(), and without carriage returns.
+Result<std::string> scriptFromFile(std::string_view bytes);
 
 /// Returns one short line that stands for \p script in tables: the title of an example, or else a checksum.
 std::string ruleLabel(const std::string& script);

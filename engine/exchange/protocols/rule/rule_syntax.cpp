@@ -2,6 +2,7 @@
 #include "engine/exchange/protocols/rule/rule_syntax.h"
 
 #include "engine/core/text/format.h"
+#include "engine/core/text/text_encoding.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/lua_api.h"
 #include "engine/exchange/protocols/rule/lua_errors.h"
@@ -165,11 +166,11 @@ Result<void> checkRuleOf(const ProtocolSpec& spec)
     return {};
 }
 
-std::string scriptFromFile(std::string_view bytes)
+Result<std::string> scriptFromFile(std::string_view bytes)
 {
-    std::string text = textFromFile(bytes);
-    std::erase(text, '\r');
-    return text;
+    GOSSIP_TRY_ASSIGN(DecodedText decoded, decodeText(bytes));
+    std::erase(decoded.text, '\r');
+    return std::move(decoded.text);
 }
 
 }  // namespace gossip

@@ -352,8 +352,8 @@ void TestRule::aFileMayBeInUtf16()
         littleEndian += {char(unit & 0xFF), char(unit >> 8)};
         bigEndian += {char(unit >> 8), char(unit & 0xFF)};
     }
-    QCOMPARE(scriptFromFile(littleEndian), "n = 1 -- 課𠮷\n");
-    QCOMPARE(scriptFromFile(bigEndian), "n = 1 -- 課𠮷\n");
+    QCOMPARE(*scriptFromFile(littleEndian), "n = 1 -- 課𠮷\n");
+    QCOMPARE(*scriptFromFile(bigEndian), "n = 1 -- 課𠮷\n");
 }
 
 void TestRule::variablesSurviveACheckpoint()

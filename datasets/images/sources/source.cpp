@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/io/source.h"
+#include "datasets/images/sources/source.h"
 
+#include "datasets/images/sources/listed_folder.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <set>
 #include <utility>
 
@@ -19,35 +19,17 @@ std::size_t countImagesIn(const FileTree& tree)
     return std::size_t(std::ranges::count_if(tree.listing().files, looksLikeImage, &TreeFile::name));
 }
 
-/// Returns true if a cell at the beginning of a text file ends with the extension of an image.
-bool mentionsImages(const std::string& path)
-{
-    constexpr std::size_t kHeadBytes = 16384;
-    std::string head(kHeadBytes, '\0');
-    std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
-    // Without its zero bytes, ASCII text in UTF-16 can be searched too.
-    std::erase(head, '\0');
-    // With a slash in place of each delimiter, pathComponents() splits the text into its cells.
-    const auto isDelimiter = [](char c) { return std::string_view(",;\t\r\n\"").find(c) != std::string_view::npos; };
-    std::ranges::replace_if(head, isDelimiter, '/');
-    return std::ranges::any_of(pathComponents(head), [](std::string_view cell) {
-        return !lowercaseExtension(cell).empty() && looksLikeImage(cell);
-    });
-}
-
 Result<Source> openTableOrList(const std::filesystem::path& path, const LoadProgress& progress)
 {
     const std::string folder = path.has_parent_path() ? path.parent_path().string() : ".";
-    const std::string file = path.filename().string();
-    std::shared_ptr<const FileTree> singleFile = openSingleFile(folder, file);
-    const std::string name = singleFile->listing().files.front().name;
-    if (mentionsImages(path.string())) {
-        GOSSIP_TRY_ASSIGN(std::unique_ptr<FileTree> tree, openFolderTree(folder, progress));
+    std::shared_ptr<const FileTree> singleFile = openSingleFile(folder, path.filename().string());
+    if (const std::optional<std::string> images = findFolderOfListedImages(path)) {
+        GOSSIP_TRY_ASSIGN(std::unique_ptr<FileTree> tree, openFolderTree(*images, progress));
         if (countImagesIn(*tree) > 0) {
-            return Source{.tree = std::move(tree), .holdsImages = true, .chosenFile = name};
+            return Source{.tree = std::move(tree), .holdsImages = true, .list = std::move(singleFile)};
         }
     }
-    return Source{.tree = std::move(singleFile), .holdsImages = false, .chosenFile = name};
+    return Source{.tree = std::move(singleFile), .holdsImages = false};
 }
 
 std::vector<std::string> findNestedArchives(const FileListing& listing)

@@ -18,13 +18,13 @@ struct Source {
     /// among its files; see looksLikeImage().
     std::shared_ptr<const FileTree> tree;
     bool holdsImages = false;
-    std::string chosenFile = {};  ///< The name in the tree of the single file that the path names; otherwise empty.
+    std::shared_ptr<const FileTree> list = {};  ///< Holds only the list of the images, if the path names one.
 };
 
 /// Lists a source without reading its images or tables.
 /// - A folder or archive holds images if it has more images than tables, or more than a hundred.
-/// - A text file whose cells name images is their list if there are images in or below its folder. The tree is that
-///   folder.
+/// - A table whose cells name images is their list. The tree is the folder that holds them all if its paths lead
+///   elsewhere, and otherwise its own folder, if that has images.
 /// - Any other text file or workbook is a table, and the tree holds it alone.
 ///
 /// Fails with a remedy for anything else.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/io/located_files.h"
+#include "datasets/images/sources/located_files.h"
 
-#include "datasets/io/source.h"
+#include "datasets/images/sources/source.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/tables/formats/cell_grid.h"
+#include "engine/learning/data/preprocessing.h"
+
+#include <cstddef>
+#include <span>
+#include <string_view>
+#include <vector>
+
+/// Finds the row that names the columns, below titles and notes.
+namespace gossip::datasets {
+
+struct TableHeader {
+    std::size_t row = 0;                          ///< In the grid. It is past the end if the grid has no header.
+    std::vector<std::string_view> headings = {};  ///< One for each cell of the row. They point into the grid.
+    std::size_t knownColumns = 0;                 ///< How many of the columns that were asked for it has.
+};
+
+/// Returns the first non-empty row at or after the one that a spreadsheet shows as \p number.
+TableHeader headerAt(const CellGrid& grid, std::size_t number);
+
+/// Returns the row with most of the \p known columns or, if none has any, the row that names most columns before the
+/// data begin. In a header of two rows, the upper one names the columns that the lower one leaves empty.
+TableHeader findHeader(const CellGrid& grid, std::span<const FeatureColumn> known);
+
+}  // namespace gossip::datasets
