@@ -24,9 +24,9 @@ add_executable(model_time EXCLUDE_FROM_ALL model_time.cpp)
 add_dependencies(benchmarks model_time)
 target_link_libraries(model_time PRIVATE gossip_engine)
 
-# The first four need a display. The last one takes the screenshots of the manual.
+# The first five need a display. The last one takes the screenshots of the manual.
 if(GOSSIP_GUI)
-    foreach(name window_latency lab_fluidity stop_latency start_up screenshots)
+    foreach(name window_latency lab_fluidity stop_latency start_up waits_in_window screenshots)
         add_executable(${name} EXCLUDE_FROM_ALL ${name}.cpp)
         add_dependencies(benchmarks ${name})
         target_link_libraries(${name} PRIVATE gossip_ui_shell Qt6::Test)
