@@ -14,10 +14,8 @@
 namespace gossip::datasets {
 
 /// Values of Sample::reason.
-inline constexpr const char* kNoClassReason =
-    GOSSIP_TEXT("it has no class; write it into every row, without merged cells");
-inline constexpr const char* kNoSiteReason =
-    GOSSIP_TEXT("it has no site; write it into every row, without merged cells");
+inline constexpr const char* kNoClassReason = GOSSIP_TEXT("it has no class; write it into every row");
+inline constexpr const char* kNoSiteReason = GOSSIP_TEXT("it has no site; write it into every row");
 inline constexpr const char* kContradictionReason =
     GOSSIP_TEXT("its rows in the list contradict each other; keep only the right one");
 /// The user is asked about masks, so there is no warning about them.

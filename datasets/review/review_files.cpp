@@ -123,7 +123,9 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         const std::string& path = predictor.fileName(each.file);
         std::ranges::copy(each.fileNotes, std::back_inserter(result.problems));
         if (!each.rejection.text.empty()) {
-            result.problems.push_back({GOSSIP_TEXT("%1: %2"), {path, each.rejection}});
+            result.problems.push_back(each.row > 0 ? LocalizedText{GOSSIP_TEXT("%1, row %2: %3"),
+                                                                   {path, std::to_string(each.row), each.rejection}}
+                                                   : LocalizedText{GOSSIP_TEXT("%1: %2"), {path, each.rejection}});
             return;
         }
         PredictedSample sample = sampleWithAnswer(each, *compiled);

@@ -22,7 +22,8 @@ char asciiInNumber(char32_t character)
 {
     constexpr char32_t kFullWidthOffset = U'０' - U'0';
     const auto isOneOf = [character](std::u32string_view all) { return all.contains(character); };
-    if (isOneOf(U"¥￥\\€£円")) {  // CP932 has its yen sign where ASCII has the backslash.
+    // CP932 has its yen sign where ASCII has the backslash. The sign of a diameter is dropped like that of a currency.
+    if (isOneOf(U"¥￥\\€£円φΦ⌀Øø")) {
         return '$';
     }
     if (isOneOf(U"−▲△")) {
@@ -95,6 +96,9 @@ std::optional<double> parseShownNumber(std::string_view cell, char decimal)
     if (!std::ranges::all_of(cell, isAscii) || cell.contains('\\')) {
         text.clear();
         std::ranges::transform(decodeUtf8(cell).value_or({}), std::back_inserter(text), asciiInNumber);
+    }
+    if (text.starts_with("- ")) {  // Excel shows ▲ 3.0.
+        text.erase(1, text.find_first_not_of(' ', 1) - 1);
     }
     if (text.ends_with('%')) {  // The exponent gives exactly the number that a workbook stores.
         text.replace(text.find_last_not_of(" '", text.size() - 2) + 1, std::string::npos, "e-2");

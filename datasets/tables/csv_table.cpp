@@ -39,13 +39,13 @@ SummaryWord summaryWordIn(std::string_view cell)
     static constexpr auto kStatistics = std::to_array<std::string_view>(
         {"total",   "totals", "sum",   "count", "average", "avg",    "mean", "median", "min",    "max",    "minimum",
          "maximum", "std",    "stdev", "計",    "平均",    "平均値", "最小", "最大",   "最小値", "最大値", "標準偏差"});
-    if (cell.empty() || cell.size() > kMaxBytes || isAsciiDigit(cell.front()) || cell.front() == '-') {
+    if (cell.empty() || cell.size() > kMaxBytes || (isAsciiDigit(cell.back()) && !cell.contains(':'))) {
         return SummaryWord::none;
     }
     std::string word = foldCaseAndWidth(cell);
     word.erase(std::min(word.find(':'), word.size()));
     std::erase(word, ' ');  // Japanese headings are spaced out, as in 合 計.
-    if (std::ranges::contains(kTotals, word)) {
+    if (std::ranges::any_of(kTotals, [&word](std::string_view total) { return word.ends_with(total); })) {
         return SummaryWord::total;
     }
     return std::ranges::contains(kStatistics, word) ? SummaryWord::statistic : SummaryWord::none;

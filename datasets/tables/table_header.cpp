@@ -4,9 +4,12 @@
 #include "datasets/common/label_names.h"
 #include "datasets/tables/cell_numbers.h"
 #include "engine/core/text/ascii.h"
+#include "engine/core/text/class_names.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <span>
 
 namespace gossip::datasets {
 
@@ -121,20 +124,40 @@ private:
     std::vector<std::size_t> m_marked;                 ///< The columns in which most cells are such marks.
 };
 
-TableHeader findRowWithColumns(const CellGrid& grid, std::span<const FeatureColumn> known)
+/// Gives the headings that differ from a name of \p trained only by case or width that name.
+void respellHeadings(std::vector<std::string_view>& headings, const TablePreprocessing& trained)
 {
-    std::set<std::string_view> names;
-    for (const FeatureColumn& column : known) {
-        names.insert(column.name);
+    const std::set present(headings.begin(), headings.end());
+    std::map<std::string, std::string_view> absent;
+    const auto add = [&](const std::string& name) {
+        if (!name.empty() && !present.contains(name)) {
+            absent.emplace(foldCaseAndWidth(name), name);
+        }
+    };
+    std::ranges::for_each(trained.columns, add, &FeatureColumn::name);
+    add(trained.siteColumn);
+    add(trained.labelColumn);
+    for (std::string_view& heading : headings) {
+        const auto found = absent.find(foldCaseAndWidth(heading));
+        if (found != absent.end() && !std::ranges::contains(trained.columns, heading, &FeatureColumn::name)) {
+            heading = found->second;
+        }
     }
+}
+
+TableHeader findRowWithInputs(const CellGrid& grid, const TablePreprocessing& trained)
+{
     TableHeader best;
-    for (std::size_t row = 0; row < std::min(grid.rowCount(), kSearchedRows) && best.knownColumns < names.size();
-         ++row) {
-        const std::vector<std::string_view> headings = headingsOf(grid, row);
-        const auto isKnown = [&names](std::string_view each) { return names.contains(each); };
-        const auto count = std::size_t(std::ranges::count_if(std::set(headings.begin(), headings.end()), isKnown));
-        if (count > best.knownColumns) {
-            best = {.row = row, .headings = headings, .knownColumns = count};
+    const std::size_t end = std::min(grid.rowCount(), kSearchedRows);
+    for (std::size_t row = 0; row < end && best.knownColumns < trained.columns.size(); ++row) {
+        std::vector<std::string_view> headings = headingsOf(grid, row);
+        respellHeadings(headings, trained);
+        const auto isPresent = [present = std::set(headings.begin(), headings.end())](const FeatureColumn& input) {
+            return present.contains(input.name);
+        };
+        if (const auto count = std::size_t(std::ranges::count_if(trained.columns, isPresent));
+            count > best.knownColumns) {
+            best = {.row = row, .headings = std::move(headings), .knownColumns = count};
         }
     }
     return best;
@@ -151,9 +174,10 @@ TableHeader headerAt(const CellGrid& grid, std::size_t number)
     return row < grid.rowCount() ? TableHeader{row, writtenCellsOf(grid, row)} : TableHeader{row};
 }
 
-TableHeader findHeader(const CellGrid& grid, std::span<const FeatureColumn> known)
+TableHeader findHeader(const CellGrid& grid, const TablePreprocessing* trained)
 {
-    if (TableHeader header = findRowWithColumns(grid, known); header.knownColumns > 0 || grid.rowCount() == 0) {
+    if (TableHeader header = trained ? findRowWithInputs(grid, *trained) : TableHeader();
+        header.knownColumns > 0 || grid.rowCount() == 0) {
         return header;
     }
     const TableBody body(grid);

@@ -28,7 +28,7 @@ struct TableRequest {
         if (options.headerRow > 0) {
             return headerAt(grid, std::size_t(options.headerRow));
         }
-        return findHeader(grid, trained ? std::span(trained->columns) : std::span<const FeatureColumn>());
+        return findHeader(grid, trained);
     }
 
     [[nodiscard]] Result<CsvTable> tableOf(const CellGrid& grid, const TableHeader& header, TextFormat format) const

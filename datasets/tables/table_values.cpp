@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 namespace gossip::datasets {
@@ -17,6 +18,7 @@ namespace gossip::datasets {
 namespace {
 
 constexpr std::size_t kMaxQuotedCharacters = 60;
+constexpr std::size_t kMaxListedRows = 20;
 
 /// Returns the index in \p table of each column of \p encoding.
 Result<std::vector<std::size_t>> findFeatureColumns(const TablePreprocessing& encoding, const CsvTable& table)
@@ -146,10 +148,14 @@ public:
             m_rows.samples.origins.push_back({.product = product});
             appendValues(row, {.mean = site.scaling.of(product).mean, .deviation = site.scaling.of(product).deviation});
         }
+        if (passedOver.size() > kMaxListedRows) {
+            passedOver.resize(kMaxListedRows);
+            passedOver.emplace_back("…");
+        }
         if (!passedOver.empty()) {
             m_rows.notes.push_back({GOSSIP_TEXT("These rows get no verdict, because they are totals or headings, or "
                                                 "have none of the model's inputs: %1"),
-                                    {formatNameList(passedOver)}});
+                                    {commaSeparated(passedOver)}});
         }
         return std::move(m_rows);
     }
@@ -163,7 +169,11 @@ private:
             return column != m_encoding.columns.end() &&
                    std::ranges::contains(column->categories, m_table.cell(row, *place));
         }
-        return std::ranges::any_of(m_places, [&](std::size_t place) { return !m_table.cell(row, place).empty(); });
+        return std::ranges::any_of(std::views::zip(m_encoding.columns, m_places), [&](const auto& input) {
+            const auto& [column, place] = input;
+            const std::string_view cell = m_table.cell(row, place);
+            return column.isNumeric() ? m_table.number(row, place) || !isMissingNumber(cell) : !cell.empty();
+        });
     }
 
     /// Records a problem with a cell of the latest row. Each row keeps only its first rejection and its first warning.

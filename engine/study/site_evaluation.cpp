@@ -122,6 +122,19 @@ std::optional<StudyImage::Outcome> outcomeOfExample(const StudyData& data, std::
     return std::nullopt;
 }
 
+/// Names the first number of a row that was filled in, so that nobody takes it for a measurement.
+LocalizedText missingCellText(const Dataset& data, const SampleOrigin& origin)
+{
+    if (origin.imputedInputs.empty()) {
+        return {};
+    }
+    const FeatureColumn* column = data.import.preprocessing.table()->columns.data();
+    for (std::size_t input = 0; input < origin.imputedInputs.front(); ++column) {
+        input += column->width();
+    }
+    return {GOSSIP_TEXT("\"%1\" is missing, so a typical value was used"), {column->name}};
+}
+
 }  // namespace
 
 SiteEvaluation::SiteEvaluation(const Study& study, std::size_t site, const Folds& folds, std::string folder)
@@ -350,7 +363,8 @@ void SiteEvaluation::appendPredictions(std::vector<PredictedSample>& predictions
                                .fold = data.folds > 1 ? member.fold : -1,
                                .label = data.classes[member.label],
                                .threshold = threshold,
-                               .values = {row.begin(), row.end()}};
+                               .values = {row.begin(), row.end()},
+                               .warning = missingCellText(m_folds.data(), split.origins[member.index])};
         if (member.fold >= 0 && data.hasThreshold(m_site)) {
             setAnswer(sample, answers.bySample[tested], answers.classesByFold[std::size_t(member.fold)], data);
             ++tested;

@@ -2809,8 +2809,8 @@
         <translation>%1の%2行目は形式が正しくないため、以降の行は読み込みませんでした。</translation>
     </message>
     <message>
-        <source>%1 has no valid metrics.csv; choose a run folder.</source>
-        <translation>%1に有効なmetrics.csvがありません。結果フォルダーを選択してください。</translation>
+        <source>%1 has no valid metrics.csv. Choose a run folder. If a spreadsheet has saved the file, save it again with commas.</source>
+        <translation>%1に有効なmetrics.csvがありません。結果フォルダーを選択してください。表計算ソフトで保存した場合は、カンマ区切りで保存し直してください。</translation>
     </message>
     <message>
         <source>%1 has an unexpected format and was skipped.</source>
@@ -4973,12 +4973,12 @@
         <translation>根拠と前提</translation>
     </message>
     <message>
-        <source>it has no class; write it into every row, without merged cells</source>
-        <translation>クラスが書かれていません。セルを結合せず、すべての行に記入してください</translation>
+        <source>it has no class; write it into every row</source>
+        <translation>クラスが書かれていません。すべての行に記入してください</translation>
     </message>
     <message>
-        <source>it has no site; write it into every row, without merged cells</source>
-        <translation>拠点が書かれていません。セルを結合せず、すべての行に記入してください</translation>
+        <source>it has no site; write it into every row</source>
+        <translation>拠点が書かれていません。すべての行に記入してください</translation>
     </message>
     <message>
         <source>its rows in the list contradict each other; keep only the right one</source>
@@ -9281,6 +9281,14 @@
     <message>
         <source>%1 has more than %2 after its end; it is damaged or the wrong file</source>
         <translation>%1は、終端の後に%2を超えるデータがあります。破損しているか、別のファイルです</translation>
+    </message>
+    <message>
+        <source>%1, row %2: %3</source>
+        <translation>%1の%2行目：%3</translation>
+    </message>
+    <message>
+        <source>%1; 95 % ranges in brackets</source>
+        <translation>%1（括弧内は95%区間）</translation>
     </message>
 </context>
 <context>

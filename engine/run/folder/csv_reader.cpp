@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/csv_reader.h"
 
-#include "engine/core/text/csv_header.h"
 #include "engine/core/text/csv_splitter.h"
 #include "engine/core/text/formula_guard.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/core/text/text_encoding.h"
 
 #include <charconv>
 #include <cmath>
@@ -62,11 +62,13 @@ bool CsvReader::next()
         size += std::size_t(m_file.gcount());
         m_buffer[size - 1] = '\n';
         isInQuotes = endsInQuotes({line, std::size_t(m_file.gcount())}, isInQuotes);
-    } while (isInQuotes);                              // A name may hold a line break.
-    std::string_view text(m_buffer.data(), size - 1);  // Without the line feed.
-    if (m_line == 1 && text.starts_with(kByteOrderMark)) {
-        text.remove_prefix(kByteOrderMark.size());
+    } while (isInQuotes);                                                         // A name may hold a line break.
+    const Result<DecodedText> decoded = decodeText({m_buffer.data(), size - 1});  // Without the line feed.
+    if (!decoded) {
+        m_malformed = true;
+        return false;
     }
+    std::string_view text = decoded->text;
     if (text.ends_with('\r')) {
         text.remove_suffix(1);
     }

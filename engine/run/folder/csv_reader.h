@@ -12,7 +12,7 @@ namespace gossip {
 
 /// Reads a CSV file of a run directory line by line. The file is untrusted, so the line length is limited. A last line
 /// without a line ending is considered truncated and is skipped. The byte order mark may be missing, as it is in
-/// the files of version 3.0, and CR LF line endings, which spreadsheets and editors may add, are accepted.
+/// the files of version 3.0, and the CR LF line endings and Shift_JIS with which a spreadsheet saves are accepted.
 class CsvReader {
 public:
     static constexpr std::size_t kMaxLineBytes = 1 << 19;  ///< Large enough for a fault, which lists its workers twice.

@@ -161,7 +161,9 @@ private:
         CsvReader reader(path(table.fileName));
         const auto stored = reader.next() ? table.forHeader(reader.fields()) : std::nullopt;
         if (!stored) {
-            return error(GOSSIP_TEXT("%1 has no valid metrics.csv; choose a run folder."), {m_folder});
+            return error(GOSSIP_TEXT("%1 has no valid metrics.csv. Choose a run folder. If a spreadsheet has saved the "
+                                     "file, save it again with commas."),
+                         {m_folder});
         }
         double lastS = -1.0;
         bool hasInvalidRow = false;

@@ -12,7 +12,7 @@ import zipfile
 import test_study  # It switches to the Python that has Pillow.
 from test_study import CLI, rows_of, run, write_images
 
-HEADER = ["No", "工場", "幅", "圧力", "歩留り", "判定"]
+HEADER = ["No", "工場", "幅", "圧力", "ワーク Yield", "判定"]
 
 
 def clean_rows():
@@ -41,7 +41,7 @@ def as_record(rows):
         return ["", *cells, *[""] * (len(HEADER) - len(cells))]
 
     return [line("検査記録表"), line("品番：", "A-100", "", "検査員：", "山田"), line(), line(*HEADER), *(line(*row) for row in rows[:30]),
-            line("", "小計", 375.1), line(*HEADER), *(line(*row) for row in rows[30:]), line("合　計", "", 1512.3),
+            line("", "大阪 小計", 375.1), line(*HEADER), *(line(*row) for row in rows[30:]), line("合　計", "", 1512.3),
             line("平均", "", 12.6), line(), line("承認")]
 
 
@@ -110,10 +110,13 @@ class Tables(test_study.InFolder):
                     answers = rows_of(run(*command))
                     self.assertEqual([row["verdict"] for row in answers], [row["verdict"] for row in expected])
                     self.assertLess(max(abs(float(a["score"]) - float(b["score"])) for a, b in zip(answers, expected)), 1e-3)
+        half = save("half.csv", [[*HEADER[:4], "ﾜｰｸ ｙｉｅｌｄ", "判定"], ["", "", "-", "－", "", ""], *clean_rows()])
+        self.assertEqual(len(rows_of(run(CLI, "predict", "m.onnx", half, "--csv"))), 120)
+        self.assertEqual(len(rows_of(run(sys.executable, "m.onnx.py", half))), 120)
         passed_over = subprocess.run([CLI, "predict", "m.onnx", "record.csv", "-q", "-o", "answers.csv"], capture_output=True, text=True)
         self.assertEqual((passed_over.returncode, passed_over.stdout, passed_over.stderr), (0, "", (
             "gossiplab-cli: record.csv: These rows get no verdict, because they are totals or headings, or have none of the "
-            'model\'s inputs: "35", "36", "127", "128", "130"\n')))
+            "model's inputs: 35, 36, 127, 128, 130\n")))
         self.assertEqual(pathlib.Path("answers.csv").read_text(encoding="utf-8"), run(CLI, "predict", "m.onnx", "record.csv", "--csv"))
         before = pathlib.Path("record.csv").read_bytes()
         run(CLI, "predict", "m.onnx", "record.csv", "-o", "record.csv", code=2)

@@ -236,7 +236,7 @@ void TestImageSources::listsOfAnyKindNameTheirImages_data()
     QTest::newRow("a blank site") << QByteArray(
                                          "file,label,site\nimg/1.png,dent,A\nimg/2.png,good,\nimg/部品3.png,good,B\n")
                                   << QStringLiteral("img/1.png: dent, A\nimg/2.png: - it has no site; write it into "
-                                                    "every row, without merged cells\nimg/部品3.png: good, B");
+                                                    "every row\nimg/部品3.png: good, B");
     QTest::newRow("B1.16 taken apart in the list")
         << QByteArray("file,label\nimg/1.png,\xE3\x82\xAB\xE3\x82\x99\nimg/2.png,ok\nimg/部品3.png,ok\n")
         << QStringLiteral("img/1.png: ガ\nimg/2.png: ok\nimg/部品3.png: ok");
@@ -244,11 +244,10 @@ void TestImageSources::listsOfAnyKindNameTheirImages_data()
         << QByteArray("no,file,width,plant,class,split\n1,img/1.png,10,B,dent,train\n2,img/2.png,10,A,good,test\n"
                       "3,img/部品3.png,10,A,good,val\n")
         << QStringLiteral("img/1.png: dent, B, training\nimg/2.png: good, A, test\nimg/部品3.png: good, A, validation");
-    QTest::newRow("not all are in it")
-        << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,\n")
-        << QStringLiteral(
-               "img/1.png: dent\nimg/2.png: - it has no class; write it into every row, without merged cells\n"
-               "img/部品3.png: - it is not in the list; add a row for it");
+    QTest::newRow("not all are in it") << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,\n")
+                                       << QStringLiteral(
+                                              "img/1.png: dent\nimg/2.png: - it has no class; write it into every row\n"
+                                              "img/部品3.png: - it is not in the list; add a row for it");
 }
 
 void TestImageSources::listsOfAnyKindNameTheirImages()

@@ -635,8 +635,7 @@ void TestUserImport::aBlankSiteCellCostsOnlyItsRow()
     const ImportReport report = inspected().report;
     QVERIFY(report.sites == (std::vector<std::string>{"Nagoya", "Osaka"}));
     QCOMPARE(warningTextOf(report, Kind::unusedSamples),
-             QString("Samples that cannot be used: 1 of 200, such as row 9 (it has no site; write it into every row, "
-                     "without merged cells)"));
+             QString("Samples that cannot be used: 1 of 200, such as row 9 (it has no site; write it into every row)"));
 }
 
 QTEST_GUILESS_MAIN(TestUserImport)

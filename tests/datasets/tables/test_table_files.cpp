@@ -140,11 +140,12 @@ void TestTableFiles::quotesAreChecked()
 
 void TestTableFiles::numbersAreReadAsShown()
 {
-    for (const char* cell : {"1.5", "+1.5", "15e-1", ".15E+1", "１．５", "150%", "150 ％", "$1.50", "¥1.5", "1.5円"}) {
+    for (const char* cell :
+         {"1.5", "+1.5", "15e-1", ".15E+1", "１．５", "150%", "150 ％", "$1.50", "¥1.5", "1.5円", "φ1.5"}) {
         QCOMPARE(parseShownNumber(cell, '.'), std::optional(1.5));
     }
     for (const char* cell :
-         {"-1,234,567.5", "▲1,234,567.5", "−1'234'567.5", "-\\1,234,567.5", "－１，２３４，５６７．５"}) {
+         {"-1,234,567.5", "▲ 1,234,567.5", "−1'234'567.5", "-\\1,234,567.5", "－１，２３４，５６７．５"}) {
         QCOMPARE(parseShownNumber(cell, '.'), std::optional(-1234567.5));
     }
     for (const char* cell : {"-1234,5", "-1.234,5", "-1\u00A0234,50 €"}) {
@@ -378,6 +379,10 @@ void TestTableFiles::formulaLikeCellsAreGuarded()
         idxfiles::write(QDir(m_folder.path()), "names.csv", QByteArray::fromStdString(csv.text())).toStdString());
     QVERIFY(reader.next());
     QCOMPARE(reader.fields(), formulas);
+    // A Japanese Excel saves it in Shift_JIS.
+    CsvReader saved(idxfiles::write(QDir(m_folder.path()), "saved.csv", "1,\x91\xE5\x8D\xE3\r\n").toStdString());
+    QVERIFY(saved.next());
+    QCOMPARE(saved.fields().back(), std::string("大阪"));
 }
 
 QTEST_GUILESS_MAIN(TestTableFiles)

@@ -63,6 +63,7 @@ private Q_SLOTS:
         QCOMPARE(prepared(data, csv)->samples.values, data.train.values);
         QCOMPARE(prepared(data, "noise;extra;shift;x\n12,5;7;B;1,25\n")->samples.values,
                  (Values{1.25F, 12.5F, 0, 1, 0}));
+        QCOMPARE(prepared(data, "NOISE,Shift,ｘ\n12.5,B,1.25\n")->samples.values, (Values{1.25F, 12.5F, 0, 1, 0}));
         QVERIFY(prepared(data, "x,shift\n1,A\n").error().str().starts_with("The column \"noise\" is missing"));
         QVERIFY(prepared(data, "x,x,noise,shift\n1,2,3,A\n").error().str().starts_with("Several columns"));
     }
@@ -94,7 +95,7 @@ private Q_SLOTS:
             test::trainingSetFromTable("x,mode,class\n" + QByteArray("1,max,a\n5,eco,b\n").repeated(8));
         const auto rows = prepared(data, "x,mode\n2,max\n3,eco\n2.5,average\n");
         QCOMPARE(rows->rowNumbers, (std::vector<std::size_t>{2, 3}));
-        QVERIFY(rows->notes.at(0).str().ends_with("\"4\""));
+        QVERIFY(rows->notes.at(0).str().ends_with(": 4"));
     }
 
     void hostilePreprocessingIsRefused()
