@@ -116,7 +116,8 @@ Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
                         .warnings = {warning}};
 }
 
-Result<PreparedRows> prepareImageOrTable(const Bytes& content, const std::string& name, const ModelFile& model)
+Result<PreparedRows> prepareImageOrTable(const Bytes& content, const std::string& name, const ModelFile& model,
+                                         const LoadProgress& progress)
 {
     if (!model.isTabular()) {
         return prepareImage(content, model);
@@ -131,7 +132,7 @@ Result<PreparedRows> prepareImageOrTable(const Bytes& content, const std::string
     if (description.calibration) {
         training.site = description.calibration->site;
     }
-    return applyTablePreprocessing(*columns, content, name, training);
+    return applyTablePreprocessing(*columns, content, name, training, progress);
 }
 
 /// Buffers predictions from several threads and releases them in file order.
@@ -386,9 +387,10 @@ const std::string& Predictor::fileName(std::size_t file) const
     return m_files[file].name;
 }
 
-Result<PreparedRows> Predictor::preprocess(const Bytes& content, const std::string& name) const
+Result<PreparedRows> Predictor::preprocess(const Bytes& content, const std::string& name,
+                                           const LoadProgress& progress) const
 {
-    Result<PreparedRows> rows = prepareImageOrTable(content, name, *m_model);
+    Result<PreparedRows> rows = prepareImageOrTable(content, name, *m_model, progress);
     if (rows && !matchesModelInput(rows->samples, *m_model)) {
         return error(GOSSIP_TEXT("the model's stored preprocessing does not match its input"));
     }
@@ -439,8 +441,10 @@ SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& 
     return prediction;
 }
 
-std::vector<SamplePrediction> Predictor::predict(std::size_t file, Result<PreparedRows> prepared) const
+std::vector<SamplePrediction> Predictor::predict(std::size_t file, Result<PreparedRows> prepared,
+                                                 const LoadProgress& progress) const
 {
+    constexpr std::size_t kRowsPerReport = 4096;
     if (!prepared) {
         return {{.file = file, .rejection = prepared.error().message}};
     }
@@ -450,12 +454,15 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, Result<Prepar
     std::vector<SamplePrediction> predictions;
     predictions.reserve(prepared->samples.count());
     for (std::size_t number = 0; number < prepared->samples.count(); ++number) {
+        if ((number + 1) % kRowsPerReport == 0 && !reportProgress(progress, 1.0)) {
+            return {{.file = file, .rejection = loadCancelled().message}};
+        }
         predictions.push_back(predictSample(file, *prepared, number));
     }
     return predictions;
 }
 
-void Predictor::runPerFile(const Visitor& visitor) const
+void Predictor::runPerFile(const Visitor& visitor, const LoadProgress& withinTable) const
 {
     PredictionReorderBuffer finished;
     const auto reject = [&](std::size_t file, const Error& why) {
@@ -466,7 +473,7 @@ void Predictor::runPerFile(const Visitor& visitor) const
         return newest.empty() || visitor(newest, finished.takenCount());
     };
     DecodePool pool([&](std::size_t file, const Bytes& content) {
-        finished.add(file, predict(file, preprocess(content, fileName(file))));
+        finished.add(file, predict(file, preprocess(content, fileName(file), withinTable), withinTable));
     });
     std::size_t first = 0;  // Index of the current source's first file.
     for (const std::unique_ptr<Source>& source : m_sources) {

@@ -86,7 +86,8 @@ public:
     /// Predicts all files on all cores and reports the results in the order in which the files were added. Memory use
     /// is bounded.
     /// It blocks, and calls \p visitor on the calling thread.
-    void runPerFile(const Visitor& visitor) const;
+    /// \param withinTable  Polled for cancellation on any thread, because a large table takes seconds.
+    void runPerFile(const Visitor& visitor, const LoadProgress& withinTable = {}) const;
     /// Like runPerFile(), but a part with several views gets one prediction: that of its worst view, with the warning
     /// of any view or of a missing one. It is held back until its last view is done.
     void run(const Visitor& visitor) const;
@@ -105,8 +106,10 @@ private:
     };
     using Bytes = std::vector<std::uint8_t>;
     /// An image is returned as one row with the number 0.
-    [[nodiscard]] Result<PreparedRows> preprocess(const Bytes& content, const std::string& name) const;
-    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, Result<PreparedRows> prepared) const;
+    [[nodiscard]] Result<PreparedRows> preprocess(const Bytes& content, const std::string& name,
+                                                  const LoadProgress& progress = {}) const;
+    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, Result<PreparedRows> prepared,
+                                                        const LoadProgress& progress = {}) const;
     [[nodiscard]] SamplePrediction predictSample(std::size_t file, const PreparedRows& prepared,
                                                  std::size_t number) const;
 

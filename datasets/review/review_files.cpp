@@ -106,9 +106,10 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
     }
     datasets::Predictor predictor(compiled, compiled->inspection(), features.get());
     std::vector<std::string> sources;  // For each file, the one of the batch's paths that holds it.
+    // Only finished files count as progress, so this only asks whether to go on.
+    const datasets::LoadProgress shouldContinue = [&progress](double) { return progress(0.0); };
     for (const std::string& path : batch.paths) {
-        // Adding files counts as no progress, so the call only asks whether to go on.
-        predictor.add(path, [&progress](double) { return progress(0.0); });
+        predictor.add(path, shouldContinue);
         sources.resize(predictor.fileCount(), path);
     }
     const std::vector<datasets::View> views = predictor.views();
@@ -149,10 +150,12 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         sample.part = part.empty() ? sample.content : std::hash<std::string>()(part);
         result.predictions.samples.push_back(std::move(sample));
     };
-    predictor.runPerFile([&](const std::vector<datasets::SamplePrediction>& newest, std::size_t done) {
-        std::ranges::for_each(newest, collect);
-        return progress(double(done) / double(predictor.fileCount()));
-    });
+    predictor.runPerFile(
+        [&](const std::vector<datasets::SamplePrediction>& newest, std::size_t done) {
+            std::ranges::for_each(newest, collect);
+            return progress(double(done) / double(predictor.fileCount()));
+        },
+        shouldContinue);
     if (features) {
         // The new images must not push those of a large study out of the cache.
         if (const Result<PredictedSamples> studied = study::readPredictedSamples(folder + study::kPredictionsFile)) {

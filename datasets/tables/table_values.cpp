@@ -45,11 +45,11 @@ Result<std::vector<std::size_t>> findFeatureColumns(const TablePreprocessing& en
 /// Reads a table. The header row of the training data applies only if no row has the names of the columns, as where
 /// they had none.
 Result<CsvTable> readForPrediction(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
-                                   const std::string& source)
+                                   const std::string& source, const LoadProgress& progress)
 {
-    Result<CsvTable> table = readCsv(bytes, source, {}, {}, &encoding);
+    Result<CsvTable> table = readCsv(bytes, source, {}, progress, &encoding);
     if (table && !findFeatureColumns(encoding, *table) && table->format.headerRow != encoding.headerRow) {
-        Result<CsvTable> asTrained = readCsv(bytes, source, {.headerRow = encoding.headerRow}, {}, &encoding);
+        Result<CsvTable> asTrained = readCsv(bytes, source, {.headerRow = encoding.headerRow}, progress, &encoding);
         if (asTrained && findFeatureColumns(encoding, *asTrained)) {
             return asTrained;
         }
@@ -249,9 +249,10 @@ private:
 }  // namespace
 
 Result<PreparedRows> applyTablePreprocessing(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
-                                             const std::string& source, const InputStatistics& training)
+                                             const std::string& source, const InputStatistics& training,
+                                             const LoadProgress& progress)
 {
-    GOSSIP_TRY_ASSIGN(const CsvTable table, readForPrediction(encoding, bytes, source));
+    GOSSIP_TRY_ASSIGN(const CsvTable table, readForPrediction(encoding, bytes, source, progress));
     GOSSIP_TRY_ASSIGN(const std::vector<std::size_t> places, findFeatureColumns(encoding, table));
     PreparedRows rows = RowPreparer(encoding, table, places).prepare(training);
     if (rows.rowNumbers.empty()) {

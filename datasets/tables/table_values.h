@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/load_progress.h"
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/model_files/trained_model.h"
@@ -44,6 +45,7 @@ struct PreparedRows {
 /// site, product or category, or a number far out of range gives a warning. Fails if the file cannot be read or lacks a
 /// column. \param source  Name of the table in error messages. \param training  Without it, ranges are not checked.
 Result<PreparedRows> applyTablePreprocessing(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
-                                             const std::string& source, const InputStatistics& training = {});
+                                             const std::string& source, const InputStatistics& training = {},
+                                             const LoadProgress& progress = {});
 
 }  // namespace gossip::datasets

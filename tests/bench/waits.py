@@ -183,8 +183,8 @@ def time_window(feature: Feature, data: str) -> list[str]:
     if not ARGUMENTS.window or not feature.window_steps:
         return ["–"] * 3
     lines = start([ARGUMENTS.window, os.path.abspath(data), *feature.window_steps]).communicate()[0].decode().splitlines()
-    _, seconds, _, stall, cancel = next(line.split() for line in lines if line.startswith(feature.window_steps[-1]))
-    return [f"{float(each):.2f}".replace("nan", "–") for each in (seconds, stall, cancel)]
+    _, seconds, stall, cancel = next(line.split() for line in lines if line.startswith(feature.window_steps[-1]))
+    return [f"{float(each):.2f}" for each in (seconds, stall, cancel)]
 
 
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)

@@ -4,7 +4,7 @@
 //   waits_in_window DATA STEP...      Needs a real display or Xvfb. The steps are check, study and judge, in this
 //   order.
 //
-// For each step, it prints a line with its name, its seconds, its CPU-seconds, the longest time in which the window
+// For each step, it prints a line with its name, its seconds, the longest time in which the window
 // did not answer, and how long its Cancel took halfway.
 
 #include "tests/bench/stage.h"
@@ -16,10 +16,10 @@
 #include <QDropEvent>
 #include <QElapsedTimer>
 #include <QMimeData>
+#include <QPushButton>
 #include <QTimer>
 
 #include <algorithm>
-#include <cmath>
 #include <ctime>
 #include <print>
 
@@ -29,13 +29,15 @@ namespace {
 
 struct Wait {
     double seconds = 0.0;
-    double cpuSeconds = 0.0;
     double longestStallS = 0.0;
 };
 
-/// Calls \p start, and waits until the window has no work left.
+/// Calls \p start, and waits until the program has come to rest. That also covers work that nothing shows any more,
+/// such as a canceled import.
 Wait measure(const std::function<void()>& start)
 {
+    constexpr int kSliceMs = 20;
+    constexpr double kRestS = 0.7;
     Wait wait;
     QElapsedTimer sinceTick;
     const auto tick = [&] { wait.longestStallS = std::max(wait.longestStallS, double(sinceTick.restart()) / 1000.0); };
@@ -44,19 +46,20 @@ Wait measure(const std::function<void()>& start)
     ticks.start(5);
     sinceTick.start();
     const QElapsedTimer clock = sinceTick;
-    const std::clock_t before = std::clock();
     start();
-    QCoreApplication::processEvents();
-    waitUntil([] { return !BackgroundJob::hasPendingWork(); });
-    tick();
-    wait.seconds = double(clock.elapsed()) / 1000.0;
-    wait.cpuSeconds = double(std::clock() - before) / CLOCKS_PER_SEC;
+    do {
+        const std::clock_t earlier = std::clock();
+        QTest::qWait(kSliceMs);
+        if (const bool isBusy = std::clock() - earlier > CLOCKS_PER_SEC * kSliceMs / 2000; isBusy) {
+            wait.seconds = double(clock.elapsed()) / 1000.0;
+        }
+    } while (double(clock.elapsed()) / 1000.0 < wait.seconds + kRestS);
     return wait;
 }
 
 void print(const QString& step, const Wait& wait, double cancelS)
 {
-    std::println("{} {} {} {} {}", step.toStdString(), wait.seconds, wait.cpuSeconds, wait.longestStallS, cancelS);
+    std::println("{} {} {} {}", step.toStdString(), wait.seconds, wait.longestStallS, cancelS);
 }
 
 double measureCancel(const std::function<void()>& start, double afterS, const std::function<void()>& cancel)
@@ -87,7 +90,7 @@ int main(int argc, char** argv)
     window.show();
     DataSession& session = window.sessions().yourData;
     ImportSession& import = session.importSession();
-    waitUntil([] { return !BackgroundJob::hasPendingWork(); });
+    measure([] {});
 
     const auto open = [&] { window.open(data); };
     const Wait check = measure(open);
@@ -101,7 +104,18 @@ int main(int argc, char** argv)
     const Wait study = measure(start);
     if (arguments.contains(u"judge")) {
         session.setStep(DataSession::Step::review);
-        print(QStringLiteral("judge"), measure([&] { dropOn(*window.findChild<ReviewScreen*>(), data); }), NAN);
+        auto& review = *window.findChild<ReviewScreen*>();
+        const auto drop = [&] { dropOn(review, data); };
+        measure([] {});
+        const Wait judge = measure(drop);
+        const auto cancel = [&] {
+            for (QPushButton* button : review.findChildren<QPushButton*>()) {
+                if (button->isVisible() && button->text() == u"Cancel") {
+                    button->click();
+                }
+            }
+        };
+        print(QStringLiteral("judge"), judge, measureCancel(drop, judge.seconds / 2.0, cancel));
     }
     print(QStringLiteral("study"), study, measureCancel(start, study.seconds / 2.0, [&] { session.study().cancel(); }));
     return 0;

@@ -418,6 +418,20 @@ private Q_SLOTS:
         QCOMPARE(labels.at("row 4") + labels.at("row 5"), "NGOK");
     }
 
+    void aValueThatWasFilledInIsNamed()
+    {
+        QByteArray rows = "shift,width,height,result\nday,3.5,－,OK\n";
+        for (int row = 0; row < 200; ++row) {
+            rows += (row % 3 == 0 ? "day," : "night,") + QByteArray::number(row * 37 % 211) + ".5," +
+                    QByteArray::number(row * 53 % 223) + ".25," + (row % 4 == 0 ? "NG\n" : "OK\n");
+        }
+        const Review review = study({{"parts.csv", rows}}, "/parts.csv");
+        for (const PredictedSample& sample : review.predictions().samples) {
+            QCOMPARE(sample.warning.str(),
+                     sample.name == "row 2" ? R"("height" is missing, so a typical value was used)" : "");
+        }
+    }
+
     void newRowsGetTheModelOfTheSiteThatTheyName()
     {
         QByteArray rows = "count,wear,width,site,result\n";
