@@ -104,11 +104,11 @@ private:
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
-Result<datasets::ImportResult> inspectWithProgress(const char* activity, const Scenario& scenario,
+Result<datasets::ImportResult> inspectWithProgress(Importer& importer, const char* activity, const Scenario& scenario,
                                                    datasets::ValidationPolicy policy, bool quiet)
 {
     ImportProgressPrinter progress(activity, quiet);
-    return inspectDataset(scenario, std::ref(progress), policy);
+    return importer.inspect(scenario, std::ref(progress), policy);
 }
 
 /// Returns true if the user has decided how images are fitted to the model's input, directly or by an initial model.
@@ -172,13 +172,18 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     }
     scenario.dataset.path = path;
     makePathsAbsolute(scenario, ".");
-    Result<datasets::ImportResult> import =
-        inspectWithProgress("Checking the data", scenario, validationPolicyFor(settings), quiet);
-    GOSSIP_TRY(import);
 
     // The user's settings choose the model. Without any, it is chosen to suit the data.
     Settings modelSettings;
     std::ranges::copy_if(allSettings, std::back_inserter(modelSettings), isModelSetting);
+    const bool mayGetBackbone = modelSettings.empty() && isBackboneInstalled(kDefaultBackbone);
+    const auto shouldContinue = [](double) { return !stopRequested(); };
+    Importer importer;
+    Result<datasets::ImportResult> import =
+        inspectWithProgress(importer, "Checking the data",
+                            mayGetBackbone ? withLikelyImageSize(scenario, kDefaultBackbone, shouldContinue) : scenario,
+                            validationPolicyFor(settings), quiet);
+    GOSSIP_TRY(import);
     ModelDecision decision;
     std::string backbone = scenario.model.backbone;
     if (modelSettings.empty()) {
@@ -193,7 +198,8 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
         if (choosesImageFit(scenario, settings)) {
             requested.dataset.import->fit = scenario.dataset.import->fit;
         }
-        import = inspectWithProgress("Scaling the images", requested, datasets::ValidationPolicy::fromScenario, quiet);
+        import = inspectWithProgress(importer, "Scaling the images", requested,
+                                     datasets::ValidationPolicy::fromScenario, quiet);
         GOSSIP_TRY(import);
     }
 

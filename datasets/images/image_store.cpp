@@ -86,30 +86,14 @@ ImageSize proposedSize(const std::vector<ImageSize>& sizes, std::size_t files)
     return {side(height), side(width)};
 }
 
-/// Returns the configured sample size, or proposes one from the headers of up to 100 evenly spaced files.
+/// Returns the configured sample size, or proposes one.
 Result<ImageSize> chooseSampleSize(const ImageFiles& files, const ImportSpec& options)
 {
     if (options.height > 0) {
         return ImageSize{options.height, options.width};
     }
-    constexpr std::size_t kMaxInspectedFiles = 100;
-    const std::size_t count = files.files().size();
-    std::vector<std::size_t> some(std::min(kMaxInspectedFiles, count));
-    for (std::size_t i = 0; i < some.size(); ++i) {
-        some[i] = i * count / some.size();
-    }
-    std::vector<ImageSize> sizes;
-    const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const ImageContent& content) {
-        if (!content) {
-            return true;
-        }
-        if (const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(*content)) {
-            sizes.push_back(croppedPixels((*image)->size(), options.crop).size);
-        }
-        return true;
-    });
-    GOSSIP_TRY(visited);
-    return proposedSize(sizes, count);
+    GOSSIP_TRY_ASSIGN(const std::vector<ImageSize> sizes, readSomeImageSizes(files, options.crop));
+    return proposedSize(sizes, files.files().size());
 }
 
 /// Collects the processed images in whatever order they finish. Thread-safe.
@@ -323,6 +307,28 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
 }
 
 }  // namespace
+
+Result<std::vector<ImageSize>> readSomeImageSizes(const ImageFiles& files, const ImageArea& crop)
+{
+    constexpr std::size_t kMaxInspectedFiles = 100;
+    const std::size_t count = files.files().size();
+    std::vector<std::size_t> some(std::min(kMaxInspectedFiles, count));
+    for (std::size_t i = 0; i < some.size(); ++i) {
+        some[i] = i * count / some.size();
+    }
+    std::vector<ImageSize> sizes;
+    const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const ImageContent& content) {
+        if (!content) {
+            return true;
+        }
+        if (const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(*content)) {
+            sizes.push_back(croppedPixels((*image)->size(), crop).size);
+        }
+        return true;
+    });
+    GOSSIP_TRY(visited);
+    return sizes;
+}
 
 Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
                                    const LoadProgress& progress)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
+#include "datasets/images/image_decoder.h"
 #include "datasets/images/pixel_levels.h"
 #include "datasets/images/pixel_properties.h"
 #include "datasets/io/image_files.h"
@@ -48,5 +49,8 @@ struct DecodedImages {
 /// the files.
 Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
                                    const LoadProgress& progress);
+
+/// Returns the sizes within \p crop of up to 100 evenly spaced images. It reads only their headers.
+Result<std::vector<ImageSize>> readSomeImageSizes(const ImageFiles& files, const ImageArea& crop);
 
 }  // namespace gossip::datasets

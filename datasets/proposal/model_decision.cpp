@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/proposal/model_decision.h"
 
+#include "datasets/images/image_source.h"
+#include "datasets/images/image_store.h"
 #include "datasets/import/proposal.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -48,6 +50,27 @@ Scenario requestModel(Scenario asked, const datasets::ImportReport& report, cons
         import.width = after.width;
     }
     asked.model.backbone = backbone;
+    return asked;
+}
+
+Scenario withLikelyImageSize(Scenario asked, const std::string& backbone, const datasets::LoadProgress& progress)
+{
+    // A source that cannot be read is left to the inspection, which says why.
+    const Result<datasets::Source> source = datasets::openSource(asked.dataset.path, progress);
+    if (!source || !source->holdsImages) {
+        return asked;
+    }
+    const Result<datasets::ImageScan> scan = datasets::scanImages(*source, asked.dataset);
+    const auto sizes = scan ? datasets::readSomeImageSizes(*scan->files, asked.dataset.import->crop) : scan.error();
+    if (!sizes || sizes->empty()) {
+        return asked;
+    }
+    datasets::ImportReport likely;
+    likely.samples.resize(scan->files->files().size());
+    for (const auto [height, width] : *sizes) {
+        likely.sizes.push_back({.height = height, .width = width, .count = 1});
+    }
+    asked.dataset = requestModel(asked, likely, backbone).dataset;
     return asked;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/load_progress.h"
 #include "datasets/import/import.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/spec/scenario.h"
@@ -28,5 +29,9 @@ Scenario requestModel(Scenario asked, const datasets::ImportReport& report, cons
 
 /// Chooses \p backbone if it is installed and the data are a user's images. It trains nothing and returns at once.
 ModelDecision decideModel(const datasets::ImportReport& report, const std::string& backbone);
+
+/// Returns \p asked with the image size and fit that requestModel() will probably choose for \p backbone, judged by the
+/// headers of a few images. An Importer that begins with it need not decode the images again. It blocks.
+Scenario withLikelyImageSize(Scenario asked, const std::string& backbone, const datasets::LoadProgress& progress);
 
 }  // namespace gossip

@@ -16,6 +16,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QSpinBox>
 
@@ -252,6 +253,25 @@ private Q_SLOTS:
         user::choose(window(), "Role of oven", "not used");
         settle();
         QVERIFY(report().sites.empty());
+    }
+
+    void theLastOfManyColumnsGetsItsRoleWhenItComesIntoView()
+    {
+        QByteArray table;
+        for (int row = 0; row <= 40; ++row) {
+            for (int column = 0; column < 200; ++column) {
+                table +=
+                    (row == 0 ? 'm' + QByteArray::number(column) : QByteArray::number(row * (column + 7) % 43 + 0.5)) +
+                    ',';
+            }
+            table += row == 0 ? "result\n" : QByteArray(row % 2 == 0 ? "OK\n" : "NG\n");
+        }
+        drop({{"wide.csv", table}}, "wide.csv");
+        QScrollBar* bar = user::control<QTableWidget>(window(), "Preview of the table").horizontalScrollBar();
+        bar->setValue(bar->maximum());
+        user::choose(window(), "Role of m199", "not used");
+        settle();
+        QCOMPARE(session().requested().dataset.import->leaveOut, std::vector<std::string>{"m199"});
     }
 
     void aColumnOfAListCanLoseItsRole()

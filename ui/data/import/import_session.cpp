@@ -44,20 +44,23 @@ Result<datasets::ImportResult> readWithCorrections(const InspectionRequest& requ
     return request.importer->inspect(scenario, progress, datasets::ValidationPolicy::proposed);
 }
 
-/// Reads the data, and blocks meanwhile. The image size for a backbone depends on the report, so images are read twice.
-/// The first result is then not shown, because its warnings are about a size that will not be used.
+/// Reads the data, and blocks meanwhile. The image size for a backbone depends on the report, so images are inspected
+/// twice. They are decoded only once if the likely size is the right one.
 InspectionOutcome runInspection(const InspectionRequest& request, const datasets::LoadProgress& progress)
 {
     const bool mayReadTwice = isBackboneInstalled(request.pendingBackbone);
-    const double endOfFirstPass = mayReadTwice ? 0.5 : 1.0;
+    const double endOfFirstPass = mayReadTwice ? 0.9 : 1.0;
+    const Scenario likely =
+        mayReadTwice ? withLikelyImageSize(request.scenario, request.pendingBackbone, progress) : request.scenario;
     Result<datasets::ImportResult> first =
-        readWithCorrections(request, request.scenario, datasets::progressSubrange(progress, 0.0, endOfFirstPass));
+        readWithCorrections(request, likely, datasets::progressSubrange(progress, 0.0, endOfFirstPass));
     if (!first || decideModel(first->report, request.pendingBackbone).backbone.empty()) {
         return {std::move(first), std::nullopt};
     }
     const Scenario withBackbone = requestModel(request.scenario, first->report, request.pendingBackbone);
     *first = {};  // Two copies may not fit into memory.
-    return {readWithCorrections(request, withBackbone, datasets::progressSubrange(progress, 0.5, 1.0)), withBackbone};
+    return {readWithCorrections(request, withBackbone, datasets::progressSubrange(progress, endOfFirstPass, 1.0)),
+            withBackbone};
 }
 
 bool haveSameCorrections(const std::optional<EarlierStudy>& a, const std::optional<EarlierStudy>& b)

@@ -93,6 +93,7 @@ TablePreview::TablePreview(ImportSession& session, QWidget* parent)
         format.headerRow = row;
         setFormat(format);
     });
+    connect(m_grid->horizontalScrollBar(), &QScrollBar::valueChanged, this, &TablePreview::showRoles);
     connect(&session, &ImportSession::inspected, this, &TablePreview::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &TablePreview::refresh);
     refresh();
@@ -128,15 +129,8 @@ void TablePreview::refresh()
 {
     showFormat();
     showCells();
-    const std::vector<datasets::Column>& columns = m_session.layout().columns;
-    for (int index = 0; index < m_grid->columnCount(); ++index) {
-        if (std::size_t(index) < columns.size()) {
-            showRole(index, columns[std::size_t(index)]);
-        } else {
-            m_grid->removeCellWidget(0, index);
-        }
-    }
     m_grid->horizontalHeader()->setDefaultSectionSize(kPreviewColumnWidth.rounded());
+    showRoles();
     m_grid->verticalHeader()->setDefaultSectionSize(kPreviewRowHeight.rounded());
     m_grid->setRowHeight(0, kPreviewRoleHeight.rounded());
     m_grid->setFixedHeight(m_grid->verticalHeader()->length() + m_grid->horizontalScrollBar()->sizeHint().height());
@@ -192,6 +186,21 @@ void TablePreview::showCells()
         }
     }
     m_grid->setVerticalHeaderLabels(titles);
+}
+
+/// A box for each of thousands of columns would take seconds, so only those near the view get one.
+void TablePreview::showRoles()
+{
+    constexpr int kNearColumns = 40;
+    const std::vector<datasets::Column>& columns = m_session.layout().columns;
+    const int first = m_grid->columnAt(0);
+    for (int index = 0; index < m_grid->columnCount(); ++index) {
+        if (std::size_t(index) < columns.size() && std::abs(index - first) < kNearColumns) {
+            showRole(index, columns[std::size_t(index)]);
+        } else {
+            m_grid->removeCellWidget(0, index);
+        }
+    }
 }
 
 /// An existing box is reused, so that it keeps the focus.

@@ -36,6 +36,7 @@ private:
     void refresh();
     void showFormat();
     void showCells();
+    void showRoles();
     void showRole(int index, const datasets::Column& column);
     void setFormat(const TextFormat& format);
     void setColumnRole(const datasets::Column& column, datasets::Column::Role role);
