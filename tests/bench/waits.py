@@ -188,9 +188,9 @@ def time_window(feature: Feature, data: str) -> list[str]:
 
 
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-parser.add_argument("cli", type=os.path.abspath)
+parser.add_argument("cli", type=lambda path: os.path.abspath(path))
 parser.add_argument("folder", type=Path)
-parser.add_argument("--window", type=os.path.abspath)
+parser.add_argument("--window", type=lambda path: os.path.abspath(path))
 parser.add_argument("--only", default="")
 parser.add_argument("--brief", action="store_true", help="without Ctrl-C and the peers")
 ARGUMENTS = parser.parse_args()

@@ -84,9 +84,6 @@ std::int64_t scoreAsJapanese(std::string_view bytes)
 std::optional<std::string> convertToUtf8(std::string_view bytes, const std::string& encoding)
 {
     using enum platform::CodePage;
-    if (encoding == "UTF-8") {
-        return validUtf8Length(bytes) == bytes.size() ? std::optional(std::string(bytes)) : std::nullopt;
-    }
     if (encoding == "UTF-16") {
         return decodeCodePage(bytes, bytes.starts_with(kBigEndianMark) ? utf16BigEndian : utf16LittleEndian);
     }
@@ -105,11 +102,11 @@ Result<DecodedText> decodeText(std::string_view bytes, const std::string& encodi
         const bool isMarkedOrValid = bytes.starts_with(kByteOrderMark) || validPart.size() == bytes.size();
         name = isMarkedOrValid || scoreAsJapanese(bytes) < 0 ? "UTF-8" : "CP932";
     }
-    std::optional<std::string> text = convertToUtf8(bytes, name);
-    if (!text && name == "UTF-8") {
+    if (name == "UTF-8" && validPart.size() < bytes.size()) {
         return error(GOSSIP_TEXT("line %1 is not UTF-8. Save the file as UTF-8"),
                      {std::to_string(1 + std::ranges::count(validPart, '\n'))});
     }
+    std::optional<std::string> text = name == "UTF-8" ? std::string(bytes) : convertToUtf8(bytes, name);
     if (!text) {
         return error(GOSSIP_TEXT("the text is not valid %1. Save the file as UTF-8"), {name});
     }
