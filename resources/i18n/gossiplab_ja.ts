@@ -9287,8 +9287,8 @@
         <translation>%1の%2行目：%3</translation>
     </message>
     <message>
-        <source>%1; 95 % ranges in brackets</source>
-        <translation>%1（括弧内は95%区間）</translation>
+        <source>%1; ranges in brackets</source>
+        <translation>%1（括弧内は推定範囲）</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,7 @@
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <ranges>
 
@@ -67,6 +68,24 @@ bool mentionsImages(const std::string& path)
     return std::ranges::any_of(pathComponents(head), namesImage);
 }
 
+/// A record of measurements may name a photo of some or all of its parts, and is still a table.
+bool holdsMeasurements(const CsvTable& table)
+{
+    std::size_t rowsWithImage = 0;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        bool hasImage = false;
+        for (std::size_t column = 0; column < table.columns.size(); ++column) {
+            const std::optional<double> number = table.number(row, column);
+            if (number && *number != std::floor(*number)) {
+                return true;
+            }
+            hasImage = hasImage || namesImage(table.cell(row, column));
+        }
+        rowsWithImage += std::size_t(hasImage);
+    }
+    return 2 * rowsWithImage < table.rowCount();
+}
+
 /// Returns one of the images in each folder that the table names.
 std::map<fs::path, fs::path> imagesByFolder(const CsvTable& table)
 {
@@ -114,6 +133,9 @@ std::optional<std::string> findFolderOfListedImages(const fs::path& list)
     const Result<CsvTable> table = bytes ? readCsv(*bytes, {}) : bytes.error();
     if (!table) {
         return given;  // The import gives the reason.
+    }
+    if (holdsMeasurements(*table)) {
+        return table->sheets.empty() ? std::optional(given) : std::nullopt;
     }
     std::error_code unreadable;
     const fs::path own = fs::absolute(list, unreadable).lexically_normal().parent_path();

@@ -90,7 +90,7 @@ StudyPage::Chart studyChart(const Study& study, ChartedKinds kinds)
 {
     StudyPage::Chart chart;
     chart.title = studyChartTitle(study, kinds);
-    chart.caption = {GOSSIP_TEXT("%1; 95 % ranges in brackets"), {studyChartCaption(study)}};
+    chart.caption = {GOSSIP_TEXT("%1; ranges in brackets"), {studyChartCaption(study)}};
     for (const StudyArm arm : kStudyArms) {
         if (!study.arm(arm)) {
             continue;

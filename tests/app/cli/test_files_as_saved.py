@@ -159,6 +159,13 @@ class Lists(test_study.InFolder):
                 self.assertEqual([(row["name"], row["class"]) for row in samples],
                                  [(f"{folder}/{i:03}.png", label) for folder, label in (("a", "OK"), ("b", "NG")) for i in range(12)])
 
+    def test_a_record_that_names_photos_stays_a_table(self):
+        write_images("photos", 120)
+        os.makedirs("records")
+        rows = [[*HEADER, "写真"], *([*row, f"../photos/{i:03}.png"] for i, row in enumerate(clean_rows()))]
+        for name in save("records/a.csv", rows), save_workbook("a.xlsx", {"記録": rows}):
+            self.assertTrue(run(CLI, "data", name, "-q").startswith("a: 120 rows in 2 classes"), name)
+
 
 class OwnFiles(test_study.InFolder):
     def test_a_scenario_is_read_as_windows_saves_it(self):
