@@ -208,6 +208,12 @@ RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount
                      .isDistributed = scenario.clock == Clock::distributed,
                      .stepS = 1e-3 * scenario.workers.stepMs,
                      .hasIidData = scenario.dataset.partition.kind == PartitionKind::iid};
+    // The default timeout cannot know how slow a real link gets. Giving up on a late message puts further ones behind
+    // it, which are then late too. Heartbeats reveal a real failure long before this patience ends.
+    constexpr int kPatienceOnRealPcs = 30;
+    if (run.isDistributed && !scenario.protocol.timeoutS) {
+        run.patience = kPatienceOnRealPcs;
+    }
     if (parameterCount > 0) {
         const auto realBytes = double(wireBytes(parameterCount, Compression::none));
         run.payloadScale = chargedModelBytes(scenario.network, realBytes) / realBytes;

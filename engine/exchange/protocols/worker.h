@@ -29,6 +29,7 @@ struct RunConstants {
     double stepS = 0.0;              ///< Duration of a step [s]; 0 if unknown.
     bool hasIidData = false;         ///< True if all workers draw their samples from the same mix.
     double payloadScale = 1.0;  ///< The factor by which `network.model_mb` enlarges payloads. `modelBytes` includes it.
+    int patience = 1;           ///< The timeouts for which a round of all workers waits for one that is still in touch.
 
     /// Returns the size on the wire of a payload whose real size is \p bytes.
     [[nodiscard]] std::size_t chargedBytes(std::size_t bytes) const

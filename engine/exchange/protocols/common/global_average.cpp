@@ -195,6 +195,7 @@ void GlobalAverage::startAttempt(Worker& worker)
     m_work.assign(own.values.begin(), own.values.end());
     m_learningRate = own.learningRate;
     m_stage = 0;
+    m_stalledTimeouts = 0;
     ++m_attempts;
     setTimer(worker);
     if (m_members->workers.size() == 1) {
@@ -554,7 +555,8 @@ void GlobalAverage::onTimer(Worker& worker, std::uint32_t token)
     WorkerSet reachable = worker.mutuallyReachableWorkers();
     // A stalled attempt restarts even if all members are reachable. The new version makes them compare their states
     // (see adoptMembership()), which helps if they are waiting in different rounds.
-    const bool isStalled = m_stage == m_stageAtTimer;
+    m_stalledTimeouts = m_stage == m_stageAtTimer ? m_stalledTimeouts + 1 : 0;
+    const bool isStalled = m_stalledTimeouts >= worker.run().patience;
     if (isStalled || reachable != m_members->workers) {
         ++m_restarts;
         setMembership(nextVersion(worker), std::move(reachable));

@@ -156,6 +156,7 @@ private:
     std::uint32_t m_stage = 0;  ///< The stage of the collective whose chunks are expected.
     /// m_stage when the timer was set; no progress since then means that a member is missing.
     std::uint32_t m_stageAtTimer = 0;
+    int m_stalledTimeouts = 0;     ///< Timeouts in a row without progress. A resumed run counts them anew.
     std::uint32_t m_restarts = 0;  ///< Restarts of this average after timeouts; each doubles the next wait.
     std::uint64_t m_attempts = 0;  ///< Distinguishes the current timer from those of earlier attempts.
     FlatArray m_work;              ///< This worker's contribution, replaced chunk by chunk with sums and then means.

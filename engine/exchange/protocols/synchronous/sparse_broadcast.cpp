@@ -90,6 +90,7 @@ private:
     /// Continues from m_shared, which has just changed.
     void beginVersion(Worker& worker, Version version);
     void startIfNew(Worker& worker);
+    void onTimeout(Worker& worker);
 
     void keepUpdate(Worker& worker, const Message& message, Version version);
     /// Returns the update that \p worker has made to the current version, or null if it is not here.
@@ -108,6 +109,7 @@ private:
     std::map<int, std::map<Version, Update>> m_updates;
     WorkerSet m_sentTo;             ///< This worker, and those to which it has sent its latest update.
     std::uint32_t m_waitCount = 0;  ///< Distinguishes the current timer from those of earlier waits.
+    int m_timeouts = 0;             ///< The timeouts that have expired in this wait. A resumed run counts them anew.
     bool m_hasRequested = false;    ///< True if a newer model has been requested since the version last changed.
 };
 
@@ -153,6 +155,7 @@ void SparseBroadcast::afterStep(Worker& worker)
     continueRound(worker);
     if (isWaiting(worker) && worker.timeoutS() > 0.0) {
         ++m_waitCount;
+        m_timeouts = 0;
         worker.startTimer(worker.timeoutS(), m_waitCount);
     }
 }
@@ -294,7 +297,7 @@ void SparseBroadcast::send(Worker& worker, Kind kind, OutgoingMessage outgoing) 
 {
     outgoing.header = Header{kind, m_version};
     outgoing.exact = true;
-    outgoing.deliveryTimeoutS = worker.timeoutS();
+    outgoing.deliveryTimeoutS = worker.timeoutS() * worker.run().patience;
     worker.send(outgoing);
 }
 
@@ -305,10 +308,22 @@ bool SparseBroadcast::hasRoomToSend(const Worker& worker) const
 
 // --- Faults and measurements ---
 
+void SparseBroadcast::onTimeout(Worker& worker)
+{
+    if (++m_timeouts >= worker.run().patience) {
+        finishRound(worker);
+        return;
+    }
+    continueRound(worker);  // This ends the round if only unreachable workers are missing.
+    if (isWaiting(worker)) {
+        worker.startTimer(worker.timeoutS(), m_waitCount);
+    }
+}
+
 void SparseBroadcast::handle(Worker& worker, const Notice& notice)
 {
     if (notice.kind == Notice::timer && notice.token == m_waitCount && isWaiting(worker)) {
-        finishRound(worker);
+        onTimeout(worker);
     } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
         m_shared.clear();
         startIfNew(worker);

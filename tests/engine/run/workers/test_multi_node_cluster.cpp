@@ -52,6 +52,9 @@ const QStringList kWeighted{"protocol.probability=0.4",
                             "protocol.id=push-sum",
                             "protocol.id=push-sum protocol.overlap=1 topology.id=exponential",
                             "protocol.id=push-sum network.delivery=best-effort protocol.timeout_s=1"};
+const QStringList kWaitingForAll{
+    "protocol.id=allreduce protocol.collective=direct", "protocol.id=allreduce protocol.collective=ring",
+    "protocol.id=local-sgd protocol.tau=2", "protocol.id=diloco protocol.tau=2", "protocol.id=sparse-broadcast"};
 
 QStringList multiNodeProtocols()
 {
@@ -79,6 +82,16 @@ SplitRig fetchedRig(const QString& more = {})
     return {averaging(settings + more, seed), parts};
 }
 
+SplitRig fetchedRigOfRealPcs()
+{
+    QFETCH(QString, settings);
+    QFETCH(int, parts);
+    QFETCH(quint64, seed);
+    Scenario scenario = averaging(settings, seed);
+    scenario.clock = Clock::distributed;
+    return {scenario, parts};
+}
+
 /// Returns Σ w·x of the first vector element. No message may be in flight.
 double weightedSum(const SplitRig& rig)
 {
@@ -101,9 +114,9 @@ double widthOf(const SplitRig& rig)
     return double(*firsts.rbegin() - *firsts.begin());
 }
 
-bool allStep(SplitRig& rig)
+bool allStep(SplitRig& rig, int roundsToRecover = 40)
 {
-    rig.rounds(40);
+    rig.rounds(roundsToRecover);
     const std::vector<std::uint64_t> before = rig.holderOf(0).directory().steps();
     rig.rounds(20);
     const std::vector<std::uint64_t> after = rig.holderOf(0).directory().steps();
@@ -310,6 +323,35 @@ private Q_SLOTS:
             rig.rest();
         }
         QCOMPARE(pushes, 40);
+    }
+
+    void onRealPcsALateRoundIsNotGivenUp_data() { addRows(kWaitingForAll, 1); }
+    void onRealPcsALateRoundIsNotGivenUp()
+    {
+        SplitRig rig = fetchedRigOfRealPcs();
+        rig.rounds(5);
+        rig.stopped = 1;
+        rig.rounds(4);
+        const std::uint64_t sent = rig.parts[0]->group.network().totals().sent;
+        rig.rounds(15);
+        QCOMPARE(rig.parts[0]->group.network().totals().sent, sent);
+        rig.rest();
+        QVERIFY(allStep(rig, 0));
+    }
+
+    void onRealPcsRoundsGoOnSoonAfterAnOutage_data() { addRows(kWaitingForAll, 3); }
+    void onRealPcsRoundsGoOnSoonAfterAnOutage()
+    {
+        SplitRig rig = fetchedRigOfRealPcs();
+        for (const int roundsCutOff : {1, 2, 3, 10}) {
+            rig.rounds(int(rig.scenario.seed));
+            rig.cutOff = roundsCutOff % 2;
+            rig.rounds(roundsCutOff);
+            rig.rest();
+            QVERIFY(allStep(rig, 0));
+        }
+        rig.restart(int(rig.scenario.seed % 2));
+        QVERIFY(allStep(rig, 0));
     }
 
     void sumWeightsAddUpToOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
