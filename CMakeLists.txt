@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
-project(GossipLab VERSION 4.0.0 LANGUAGES CXX)
+project(GossipLab VERSION 5.0.0 LANGUAGES CXX)
 
 set(GOSSIP_GUI AUTO CACHE STRING "Build the window, which needs Qt: ON, OFF, or AUTO (if Qt is found)")
 option(GOSSIP_EXCEL "Build the export of Excel workbooks, which needs libxlsxwriter" ON)

@@ -8,8 +8,8 @@ dependencies:
   - binutils
   - cmake>=4.4
   - ninja
-  - qt6-main
-  - qt6-charts
+  - qt6-main=6.11     # Qt Charts is deprecated from 6.10 on, so a later Qt may lack it.
+  - qt6-charts=6.11
   - libgl-devel
   - cli11
   - cppzmq
