@@ -249,6 +249,11 @@ if(NOT GOSSIP_SANITIZE)   # The sanitizers need more memory than the caps allow.
 endif()
 gossip_add_script_test(test_cli_watch app/cli/test_watch.py LABELS cli)
 gossip_add_script_test(test_terminal_consent app/cli/test_terminal_consent.py LABELS cli)
+file(GLOB transcripts CONFIGURE_DEPENDS app/cli/transcripts/*.txt)
+foreach(transcript IN LISTS transcripts)
+    cmake_path(GET transcript STEM name)
+    gossip_add_script_test(transcript_${name} support/transcript.py ${transcript} LABELS cli)
+endforeach()
 gossip_add_script_test(test_demo_races bench/test_demo_races.py LABELS cli slow long)
 
 # gossip_add_cluster_test(<name> <Python script> [<suite>] [LABELS <label>...])

@@ -27,6 +27,8 @@ std::vector<QByteArray> fuzz::seeds()
     return {"class/Ada/rule.lua|x = 1\nclass/Bob/old/rule.lua|x = 2\nclass/task.pdf|%PDF\nclass/\x83\x5C.lua|x = 3",
             "Ada_17_assignsubmission_file/a.json|{\"protocol\": {\"id\": \"rule\", \"source\": \"x = 1\"}}\n"
             "group/Ada_18_assignsubmission_file_rule.lua|x = 1\ngroup/",
+            "baker_LATE_102_9003_rule-1.lua|x = 1\nHW_aoki_attempt_2027-01-04-10-00-00_rule.lua|x = 2\n"
+            "HW_aoki_attempt_2027-01-04-12-00-00.txt|receipt\nlate/chen/rule.lua|x = 3\nlate/doi/rule.lua|x = 4",
             user_files::zip({{"Ada.zip", ownZip}, {"Bob/rule.zip", ownZip}}, {.packed = false})};
 }
 
