@@ -133,7 +133,7 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
     scenario.network = base.network;
     const bool isTable = report.layout.kind == SourceKind::table;
     applyRecipe(scenario, isTable, data.shape, data.train.count());
-    // On images, it makes the workers good sooner; see resources/docs/results/running-average.md.
+    // On images, it makes the workers good sooner and leaves the exported model as it is. On tables, it gains nothing.
     scenario.training.runningAverage = !isTable;
     scenario.evaluation.goal = 0.0;
     scenario.evaluation.metric = proposedMetric(report);

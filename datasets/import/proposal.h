@@ -10,7 +10,7 @@ namespace gossip::datasets {
 
 /// Returns the scenario that is proposed for a dataset. One recipe serves all data: one worker per site, round-robin
 /// GoSGD with int8 messages, a budget in steps, and no target accuracy. It uses the simulated clock, so results are
-/// reproducible for a seed. resources/docs/results/recipe.md has measurements on real data.
+/// reproducible for a seed. tests/bench/recipe.py measures it on real data.
 /// \param base  Supplies the seed, the dataset settings and the network; everything else is replaced.
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data);
 

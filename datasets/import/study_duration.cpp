@@ -12,8 +12,9 @@
 namespace gossip::datasets {
 namespace {
 
-// These are CPU-seconds from the measurements in resources/docs/results/study.md. A step is one of `stop.steps`, with
-// the proposed batch size, and its time covers all runs of the study.
+// These are CPU-seconds. A step is one of `stop.steps`, with the proposed batch size, and its time covers all runs of
+// the study. They are fitted to studies at three sites: 663 magnetic tiles take 101 s on an AMD EPYC (Zen 3), or 44 s
+// with cached features, and a table takes 1.7 s on an Intel Xeon, or 30 s with the MLP.
 constexpr double kBackboneSecondsPerPatch = 0.35e-3;  // Including the Gaussians.
 constexpr double kHeadSecondsPerStepAndPatch = 0.3e-3;
 constexpr double kSoftmaxSecondsPerStep = 0.5e-3;

@@ -446,7 +446,7 @@ bool hasSiteThatGainsMuch(const Study& study)
     return std::ranges::any_of(study.sitesWithLargeGap(), [](const SiteGap& gap) { return gap.together < gap.alone; });
 }
 
-/// The first condition that applies decides; see "The verdict" in resources/docs/comparisons.md.
+/// The first condition that applies decides; see "The verdict" in resources/docs/study.md.
 /// \param lenient  The test at 20 % false alarms.
 StudyVerdict verdictOf(const Study& study, const TestEstimates& lenient)
 {

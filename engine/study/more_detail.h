@@ -8,8 +8,8 @@
 namespace gossip {
 
 /// Returns the study's scenario with larger images: four times the patches, or as many as a backbone takes. It returns
-/// nothing for a study on several PCs, and unless a backbone has missed defects in images that were shrunk; see
-/// resources/docs/decisions.md.
+/// nothing for a study on several PCs, and unless a backbone has missed defects in images that were shrunk. More
+/// patches take about five times as long, and help only where shrinking has erased a defect.
 std::optional<Scenario> inMoreDetail(const Study& study);
 
 }  // namespace gossip

@@ -12,7 +12,7 @@ namespace gossip {
 
 namespace {
 
-/// These values were tuned on real images; see resources/docs/results/recipe.md.
+/// These values were tuned on the NEU and infrared images with tests/bench/recipe.py.
 /// The warm-up and the default clipping keep the first steps from killing the network. The decay lets the local models
 /// agree at the end, and balanced sampling keeps rare defects from being ignored. A site with few classes fits them
 /// within a few steps; label smoothing keeps its gradient from vanishing then, which gains ten points on very small

@@ -16,7 +16,7 @@
 namespace gossip {
 
 // A study says how good a model is on the user's data, and whether training it together by gossip is worth it. This
-// header holds its result, and resources/docs/comparisons.md defines every number. These terms are used throughout:
+// header holds its result, and resources/docs/study.md defines every number. These terms are used throughout:
 // - A part is one physical piece or lot, of which there may be several samples. A fold never divides a part.
 // - Views are several images of one part that get a single verdict. The worst view, with the highest score, decides.
 // - A fold is one of the five subsets of a site's parts. Its models are tested on it, and trained on the other four.

@@ -19,7 +19,7 @@ COMPARISON = json.loads((Path(__file__).parents[2] / "resources/comparisons/pape
 RATE, AVERAGE, COUPLING = "training.learning_rate", "training.running_average", "protocol.alpha"
 SHORT_RUN = ["stop.epochs=4", "dataset.split.validation_share=0.04", "dataset.test_limit=100", "evaluation.every_s=3600"]
 COLORS = ["#0b6bcb", "#666666", "#0f7a63", "#c85f0a", "#b0b0b0"]
-LEVELS = [0.6, 0.7]
+LEVELS = [0.65, 0.7]
 
 
 def rows_of(file):
@@ -56,7 +56,7 @@ def mean_curves(folder):
         if row["test_accuracy"] and row["repeats_scores"] == "0":
             by_run[row["variant"]][row["seed"]].append(row)
     columns = "time_s", "bytes_sent", "test_accuracy", "averaged_model_accuracy"
-    # The last row of a run is tested on more images than the others, and belongs in the table.
+    # The last row of a run is its final test, and belongs in the table.
     return {name: {column: [statistics.mean(float(row[column] or "nan") for row in moment)
                             for moment in zip(*(rows[:-1] for rows in runs.values()))] for column in columns}
             for name, runs in by_run.items()}
@@ -103,6 +103,7 @@ def main():
     parser.add_argument("data", metavar="DATA", help="the folder cifar-10-batches-bin")
     parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the comparisons")
     parser.add_argument("--tune", action="store_true", help="tunes the protocols on short runs instead")
+    parser.add_argument("--seeds", type=int, nargs="+", default=COMPARISON["seeds"])
     parser.add_argument("--cli", default="build/release/bin/gossiplab-cli")
     arguments = parser.parse_args()
     data = f"dataset.path={arguments.data}"
@@ -111,7 +112,7 @@ def main():
             tune(arguments.cli, data, variant, arguments.out / "tuning" / variant["set"]["protocol.id"])
         return
     folder = arguments.out / "result"
-    result = compare(arguments.cli, {**COMPARISON, "set": [*COMPARISON["set"], data]}, folder)
+    result = compare(arguments.cli, {**COMPARISON, "set": [*COMPARISON["set"], data], "seeds": arguments.seeds}, folder)
     curves = mean_curves(folder)
     print_table(result, curves)
     draw(curves, arguments.out / "paper-cifar-10.png")

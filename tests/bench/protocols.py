@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints the tables of results/which-protocol.md. The run with non-IID data also writes the demo's resources/demo/races.json.
+"""Prints the tables of results/protocols.md. The run with non-IID data also writes the demo's resources/demo/races.json.
 
 Comparisons that OUT already holds are resumed or only read.
 """

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Trains the proposed scenario on public defect datasets and prints a table in the form of results/recipe.md.
+"""Trains the proposed scenario on public defect datasets, and prints its accuracy, time and memory.
 
 DATA is a folder with neu-surface-defects/CLASS/*.jpg, infrared-solar-modules/CLASS/*.jpg and ai4i2020.csv.
 """

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints the tables of results/recommendation.md: whether the advice of `compare --tune` holds, and is as fast as a full grid's best.
+"""Measures for results/protocols.md whether the advice of `compare --tune` holds, and is as fast as a full grid's best.
 
 The search, the grid and the final measurement each have their own seeds. Comparisons that OUT already holds are resumed or only read.
 """

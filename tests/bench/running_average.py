@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs protocols with and without the running average, and prints the tables of results/running-average.md.
+"""Runs protocols with and without the running average, for results/protocols.md.
 
 Nothing is tuned. Comparisons that OUT already holds are resumed or only read.
 """

@@ -15,8 +15,8 @@
 #include "ui/compare/compare_page.h"
 #include "ui/data/import/import_footer.h"
 #include "ui/data/review/review_screen.h"
+#include "ui/lab/condition_controls.h"
 #include "ui/lab/demo/demo_page.h"
-#include "ui/lab/lab_controls.h"
 #include "ui/lab/run_bar.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_session.h"
@@ -72,15 +72,9 @@ void captureLab(MainWindow& window)
 {
     window.setPage(MainWindow::Page::lab);
     runToTheEnd(window);
-    window.lab().settings().setField("protocol.probability", "0.1");
+    window.lab().pickWorker(2);
+    user::choose(window, ConditionControls::tr("Link"), engineText("Mobile"));
     runToTheEnd(window);
-    window.lab().settings().setField("workers.count", "6");
-    user::click(window, RunBar::tr("Start"));
-    waitForRunTime(window.lab(), 24.0);
-    user::click(window, LabControls::tr("Disconnect"));
-    waitForRunTime(window.lab(), 30.0);
-    user::click(window, LabControls::tr("Restore all"));
-    waitUntil([&] { return !window.lab().control().isActive(); });
     capture(window, QStringLiteral("lab"));
 }
 

@@ -49,7 +49,7 @@ struct RandomSettings {
         std::mt19937 random{unsigned(seed)};
         const auto pick = [&random](const auto& all) { return all[random() % std::size_t(all.size())]; };
         const QFileInfo bundled =
-            pick(QDir(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios")).entryInfoList(QDir::Files));
+            pick(QDir(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios")).entryInfoList({"*.json"}));
         file = documentFrom(contentOf(bundled.filePath().toStdString()).toStdString(), {"clock=simulated"}).json();
         do {
             protocol = pick(protocols()).id;

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <vector>
 
-/// Decides whether a classifier has learned anything, and explains the warning RunWarning::notLearned. The rule is
-/// described in resources/docs/model.md. All functions are pure.
+/// Decides whether a classifier has learned anything, and explains the warning RunWarning::notLearned. All
+/// functions are pure.
 namespace gossip {
 
 /// Returns true if a model answers one class for nearly all samples of every class, or is not clearly better than

@@ -64,7 +64,7 @@ def write_images(folder, count, spotted=False):
     spots = draw.integers(3, 21, (count, 2))
     for number, (y, x) in enumerate(spots):
         pixels = draw.normal(120, 12, (24, 28))
-        # Every part has harmless bright marks. On a bare surface, the heat map can invert; see results/study.md.
+        # Every part has harmless bright marks. On a bare surface, the heat map can invert.
         for v, u in draw.integers(3, 21, (3, 2)):
             pixels[v - 2:v + 2, u - 2:u + 2] += 80
         if spotted:

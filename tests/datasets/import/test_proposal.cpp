@@ -108,7 +108,7 @@ void TestProposal::theBudgetIsInSteps()
     QCOMPARE(scenario.protocol.parameters.at("probability") * steps, 1500.0);  // The traffic stays the same.
 }
 
-/// The expected CPU-seconds are those of resources/docs/results/study.md.
+/// The expected CPU-seconds are the measured ones that study_duration.cpp states.
 void TestProposal::theDurationIsNearTheMeasuredOne()
 {
     Scenario scenario;

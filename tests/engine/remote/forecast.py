@@ -52,8 +52,7 @@ def card_rates(cluster, training, seconds):
     before, began = cluster.switch.carried.copy(), time.monotonic()
     lan.until(lambda: time.monotonic() - began > seconds - 0.5 or cluster.processes["L"].poll() is not None, "the end", seconds)
     carried, elapsed = cluster.switch.carried.copy() - before, time.monotonic() - began
-    return {"cards_mb_per_s": sum(size for ends, size in carried.items() if set(ends) <= set(training)) / elapsed / 1e6,
-            "leaders_card_mb_per_s": sum(size for ends, size in carried.items() if "L" in ends) / elapsed / 1e6}
+    return {"cards_mb_per_s": sum(size for ends, size in carried.items() if set(ends) <= set(training)) / elapsed / 1e6}
 
 
 def hosts_of(scenario):
@@ -97,7 +96,7 @@ def begin_run(cluster, scenario, settings, out):
 def real_runs(scenario, runs):
     """Yields the summary of `scenario` for each list of settings in `runs`, over real TCP on links like those of the scenario.
 
-    It adds the rates that the network cards have counted: between the PCs that train, and to and from the leader.
+    It adds the rate that the network cards have counted between the PCs that train.
     """
     with linked_cluster(scenario) as cluster:
         for number, settings in enumerate(runs):
@@ -133,9 +132,7 @@ def measure(condition, file):
     for summary, (protocol, seed) in zip(real_runs(condition["scenario"], runs), missing):
         final = summary["final"]
         measured.setdefault(protocol, {})[str(seed)] = {
-            **rates(final["steps"], final["bytes_sent"], final["time_s"], summary.get("time_to_target_s")), **summary["cards"],
-            "payload_mb_per_s": final["payload_bytes"] / final["time_s"] / 1e6,
-            "monitoring_mb_per_s": summary["monitoring_bytes"] / final["time_s"] / 1e6}
+            **rates(final["steps"], final["bytes_sent"], final["time_s"], summary.get("time_to_target_s")), **summary["cards"]}
         file.write_text(json.dumps(measured, indent=1))
     return measured
 
@@ -149,8 +146,12 @@ def forecast(condition, folder):
     result = json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
     simulated = {}
     for row in lan.rows(folder / "runs.csv"):
-        simulated.setdefault(row["protocol"], {})[row["seed"]] = rates(float(row["steps"]), float(row["bytes_sent"]), float(row["time_s"]),
-                                                                       float(row["time_to_target_s"] or 0) or None)
+        summary = json.loads((folder / "runs" / row["run"] / "summary.json").read_text())
+        final, heartbeats = summary["final"], summary["monitoring_bytes"]
+        # A run's traffic leaves out the heartbeats, but the network cards count them.
+        simulated.setdefault(row["protocol"], {})[row["seed"]] = {
+            **rates(final["steps"], final["bytes_sent"] + heartbeats, final["time_s"], summary.get("time_to_target_s")),
+            "heartbeats_mb_per_s": heartbeats / final["time_s"] / 1e6}
     return simulated, next((row["protocol"] for row in result["variants"] if row["variant"] == result["best"]), None)
 
 
@@ -172,16 +173,13 @@ def time_text(runs, limit):
 
 def print_table(condition, simulated, measured, winner):
     limit = condition["scenario"]["stop"]["seconds"]
-    print(f"\n| {condition['title']} | Steps/s, forecast | real | Cards, kB/s | forecast | report | payload | Leader's card, kB/s "
-          "| monitoring | Seconds to target, forecast | real |")
-    print("|---|" + "--:|" * 10)
+    print(f"\n| {condition['title']} | Steps/s, forecast | real | Cards, kB/s | forecast | report | Seconds to target, forecast | real |")
+    print("|---|" + "--:|" * 7)
     for protocol, name in NAMES.items():
         expected, real = simulated[protocol], measured[protocol]
-        cards, leaders_card = mean(real, "cards_mb_per_s"), mean(real, "leaders_card_mb_per_s")
+        cards, reported = mean(real, "cards_mb_per_s"), mean(real, "mb_per_s") + mean(expected, "heartbeats_mb_per_s")
         cells = [name, f"{mean(expected, 'steps_per_s'):.3g}", f"{mean(real, 'steps_per_s'):.3g}", f"{1e3 * cards:,.0f}",
-                 *(f"{100 * (mean(runs, key) / cards - 1):+.0f} %"
-                   for runs, key in [(expected, "mb_per_s"), (real, "mb_per_s"), (real, "payload_mb_per_s")]),
-                 f"{1e3 * leaders_card:,.0f}", f"{100 * (mean(real, 'monitoring_mb_per_s') / leaders_card - 1):+.0f} %",
+                 *(f"{100 * (rate / cards - 1):+.0f} %" for rate in (mean(expected, "mb_per_s"), reported)),
                  time_text(expected, limit), time_text(real, limit)]
         print("| " + " | ".join(cells) + " |")
     fastest = min(NAMES, key=lambda protocol: mean_time(measured[protocol], limit))

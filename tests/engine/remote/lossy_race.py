@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Races update gossip and its best rival on lossy links over real TCP, for resources/docs/results/which-protocol.md. This is not a test.
+"""Races update gossip and its best rival on lossy links over real TCP, for resources/docs/results/protocols.md. This is not a test.
 
 Both have the settings of the guided demo's table, but there are four workers, which two cores can keep on time.
 It takes about six minutes on an idle computer.

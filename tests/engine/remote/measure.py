@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures the "Several PCs" results in resources/docs/results/speed.md. Not a test; needs an idle computer for two minutes."""
+"""Measures the speed of several PCs, and how soon they notice an outage. Not a test; needs an idle computer for two minutes."""
 import json
 import time
 

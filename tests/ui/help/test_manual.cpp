@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the manual matches the program and is complete in both languages.
 #include "engine/compare/result/comparison_result.h"
+#include "engine/compare/trial_result.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/folder/cluster_result.h"
+#include "engine/run/folder/predictions.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/metrics/run_state_names.h"
 #include "engine/scenario/keys/keys.h"
@@ -12,6 +15,7 @@
 #include <QDesktopServices>
 #include <QDir>
 #include <QImage>
+#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
@@ -83,11 +87,19 @@ QStringList columnsOfComparison()
     return columns;
 }
 
-/// Maps each table that the manual explains to its column names.
+/// Maps each section of files.html to the columns that it must explain.
 QMap<QString, QStringList> writtenFiles()
 {
     using namespace gossip;
-    return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().text({}))},
+    QStringList others;
+    for (const std::string& table :
+         {exchangesTable().text({}), eventsTable().text({}), latestModelsTable().text({}), groupsTable().text({}),
+          ledgerTable().text({}), predictionsCsv({}), clusterResultFiles({}).back().second}) {
+        others << columnsOf(table);
+    }
+    return {{QStringLiteral("runs.csv"), columnsOf(trialsCsv({}, {}))},
+            {QStringLiteral("other-tables"), others},
+            {QStringLiteral("metrics.csv"), columnsOf(metricsTable().text({}))},
             {QStringLiteral("workers.csv"), columnsOf(workersTable().text({}))},
             {QStringLiteral("comparison.csv"), columnsOfComparison()}};
 }
@@ -160,6 +172,7 @@ private Q_SLOTS:
     void everySettingAndLinkHasItsSection();
     void everyProtocolHasItsRule();
     void everyColumnIsExplained();
+    void theRaceIsThatOfTheDemo();
     void theGlossaryHasTheTermsOfTheField();
     void tablesAreGeneratedInEachLanguage();
     void aSharedParameterIsExplainedOnce();
@@ -257,6 +270,24 @@ void TestManual::everyColumnIsExplained()
                          qPrintable(file.key() + QLatin1Char(' ') + column));
             }
         }
+    }
+}
+
+void TestManual::theRaceIsThatOfTheDemo()
+{
+    QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/demo/races.json"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QJsonDocument races = QJsonDocument::fromJson(file.readAll());
+    QStringList cells;
+    for (const char* trouble : {"none", "lossy-links", "slow-pc", "dropouts"}) {
+        for (const char* camp : {"server", "waiting", "gossip"}) {
+            const QJsonValue cell = races["rows"][trouble][camp];
+            cells << QString::asprintf("%.1f ± %.1f", cell["time_to_target_s"].toDouble(), cell["margin_s"].toDouble());
+        }
+    }
+    for (const Pages& pages : {m_english, m_japanese}) {
+        const QString html = htmlBelow(pages[QStringLiteral("when.html")], QStringLiteral("protocols"));
+        QCOMPARE(matchesIn(html, "<td>([0-9.]+ . [0-9.]+)</td>"), cells);
     }
 }
 

@@ -16,7 +16,7 @@ struct LabExample {
     const char* rival;
 };
 
-// resources/docs/results/examples.md tells how the rivals were chosen and tuned.
+// resources/scenarios/README.md tells how the rivals were chosen and tuned.
 constexpr std::array<LabExample, 8> kLabExamples{{{"lab-factories", "isolated"},
                                                   {"lab-unstable-sites", "allreduce"},
                                                   {"lab-full-speed", ""},

@@ -30,7 +30,7 @@ struct BuiltInRecipe {
 
 std::optional<ScenarioDocument> builtInRecipe(const std::string& id)
 {
-    // resources/docs/results/examples.md tells what these recipes reach.
+    // resources/scenarios/README.md tells where these recipes come from.
     static const std::map<std::string, BuiltInRecipe> recipes = {
         {"fashion-mnist", {"lab-full-speed"}},
         {"mnist", {"lab-full-speed", {"evaluation.goal=0.95"}}},

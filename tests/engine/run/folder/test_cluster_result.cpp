@@ -57,7 +57,6 @@ private Q_SLOTS:
                          "good_samples,false_alarms,untested_classes");
         QCOMPARE(csv[2], "osaka,1,100,0.7,0.625,40,30,60,0,dent;stain");
         QCOMPARE(csv[3], "nagoya,0,0,,,0,,0,,scratch;good;dent;stain");
-        QVERIFY(contentOf(GOSSIP_SOURCE_DIR "/resources/docs/files.md").contains(csv[0].toUtf8().replace(",", ", ")));
     }
 
     void aSharedTestSetIsNotAddedUp()

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/compare/trial_result.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/folder/run_folder.h"
 #include "engine/run/folder/run_tables.h"
@@ -103,7 +102,6 @@ private Q_SLOTS:
     void init() { QVERIFY((m_base = std::make_unique<QTemporaryDir>())->isValid()); }
     void newFolderHoldsTheScenarioAndAllHeaders();
     void columnsHaveTheOrderOfTheContract();
-    void filesDocumentListsEveryColumn();
     void numbersReadBackExactlyAndUnmeasuredStaysEmpty();
     void textWithCommasQuotesAndLineBreaksReadsBack();
     void exchangesNameTheServer();
@@ -177,18 +175,6 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
     QCOMPARE(content("groups.csv"),
              QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy,detection_rate\n"));
     QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes,payload_bytes\n"));
-}
-
-void TestRunFolder::filesDocumentListsEveryColumn()
-{
-    QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/docs/files.md"));
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QByteArray document = file.readAll();
-    for (const std::string& empty : {metricsTable().text({}), workersTable().text({}), eventsTable().text({}),
-                                     groupsTable().text({}), exchangesTable().text({}), trialsCsv({}, {})}) {
-        const QByteArray header = QByteArray::fromStdString(empty.substr(kByteOrderMark.size())).trimmed();
-        QVERIFY2(document.contains(QByteArray(header).replace(",", ", ")), header.constData());
-    }
 }
 
 void TestRunFolder::numbersReadBackExactlyAndUnmeasuredStaysEmpty()
