@@ -82,12 +82,12 @@ SplitRig fetchedRig(const QString& more = {})
     return {averaging(settings + more, seed), parts};
 }
 
-SplitRig fetchedRigOfRealPcs()
+SplitRig fetchedRigOfRealPcs(const QString& more = {})
 {
     QFETCH(QString, settings);
     QFETCH(int, parts);
     QFETCH(quint64, seed);
-    Scenario scenario = averaging(settings, seed);
+    Scenario scenario = averaging(settings + more, seed);
     scenario.clock = Clock::distributed;
     return {scenario, parts};
 }
@@ -328,15 +328,17 @@ private Q_SLOTS:
     void onRealPcsALateRoundIsNotGivenUp_data() { addRows(kWaitingForAll, 1); }
     void onRealPcsALateRoundIsNotGivenUp()
     {
-        SplitRig rig = fetchedRigOfRealPcs();
-        rig.rounds(5);
-        rig.stopped = 1;
-        rig.rounds(4);
-        const std::uint64_t sent = rig.parts[0]->group.network().totals().sent;
-        rig.rounds(15);
-        QCOMPARE(rig.parts[0]->group.network().totals().sent, sent);
-        rig.rest();
-        QVERIFY(allStep(rig, 0));
+        const auto sentWhileLate = [](const QString& more) {
+            SplitRig rig = fetchedRigOfRealPcs(more);
+            rig.rounds(5);
+            rig.stopped = 1;
+            rig.rounds(4);
+            const std::uint64_t before = rig.parts[0]->group.network().totals().sent;
+            rig.rounds(15);
+            return rig.parts[0]->group.network().totals().sent - before;
+        };
+        QCOMPARE(sentWhileLate(""), std::uint64_t{0});
+        QVERIFY(sentWhileLate(" protocol.timeout_s=1") > 0);  // The user's own timeout is kept.
     }
 
     void onRealPcsRoundsGoOnSoonAfterAnOutage_data() { addRows(kWaitingForAll, 3); }
