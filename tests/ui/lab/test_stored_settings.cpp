@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens the settings and the runs that the window of version 4.0 wrote.
+// Opens the settings and the runs that the windows of versions 4.0 and 5.0 wrote.
 // Labels: threads
+#include "engine/core/spec/site_conditions.h"
 #include "engine/lessons/lesson_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "tests/support/stored_work.h"
@@ -43,16 +44,19 @@ class TestStoredSettings : public QObject {
     std::unique_ptr<test::StoredWork> m_home;
     std::unique_ptr<LabRig> m_rig;
 
-private Q_SLOTS:
-    void init()
+    void openHome(const QString& archive)
     {
-        m_home = std::make_unique<test::StoredWork>("4.0-window");
+        m_rig.reset();
+        m_home = std::make_unique<test::StoredWork>(archive);
         m_rig = std::make_unique<LabRig>();
         m_rig->close();
         installSettings(*m_home);
         QVERIFY(bool(openSettings()));
         m_rig->open();
     }
+
+private Q_SLOTS:
+    void init() { openHome("4.0-window"); }
     void cleanup() { m_rig.reset(); }
 
     void theListOfRunsOpensWhole()
@@ -75,6 +79,16 @@ private Q_SLOTS:
             QCOMPARE(run->isChecked, run->number != 2);
         }
         QCOMPARE(m_rig->curveNames("Accuracy").size(), 5);
+        QCOMPARE(m_rig->failures, QStringList());
+    }
+
+    void theRunsOfVersion5KeepTheirSites()
+    {
+        openHome("5.0-window");
+        LabRig::settle();
+        const QStringList names = m_rig->rows().cells("Run").replaceInStrings(QRegularExpression(".%"), "");
+        QCOMPARE(names, QStringList({"#3: GoSGD · Factory C: Mobile, dropouts 10", "#2: Local only", "#1: GoSGD"}));
+        QVERIFY(conditionsOf(m_rig->next(), "C") == (SiteConditions{60.0, 5.0, 0.01, 0.1}));
         QCOMPARE(m_rig->failures, QStringList());
     }
 
