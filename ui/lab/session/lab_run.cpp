@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/lab_run.h"
 
+#include "engine/run/folder/run_files.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/fields.h"
 
@@ -52,10 +53,18 @@ const std::string& LabRun::dataKey() const
 Result<ScenarioDocument> LabRun::repeatedDocument() const
 {
     // A run misses the commands that came after its end, and those for a server that it does not have.
-    const LabRunPtr other = opponent.lock();
-    const bool hasOtherSeenMore = other && other->manualChanges() > manualChanges();
-    const LabRun& mostComplete = hasOtherSeenMore ? *other : *this;
-    return document.withInterventions(mostComplete.repeatedScenario().interventions);
+    std::vector<Intervention> interventions = repeatedScenario().interventions;
+    if (const LabRunPtr other = opponent.lock()) {
+        if (other->manualChanges() > manualChanges()) {
+            interventions = other->repeatedScenario().interventions;
+        }
+    } else if (!opponentFolder.isEmpty()) {
+        const Result<ScenarioDocument> raced = readFolderDocument(opponentFolder.toStdString());
+        if (raced && raced->scenario().interventions.size() > interventions.size()) {
+            interventions = raced->scenario().interventions;
+        }
+    }
+    return document.withInterventions(interventions);
 }
 
 }  // namespace gossip::ui

@@ -44,6 +44,7 @@ public:
     std::optional<RuleVersion> rule;  ///< Set if the protocol is the user's rule.
     bool isReplay = false;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
+    QString opponentFolder;  ///< That run's folder if the two ran at once. Unlike `opponent`, it outlasts a restart.
     std::vector<LocalizedText> raceNotes;  ///< See gossip::raceNotes().
 
     /// Returns the settings in effect, with what the user has done during the run so far.

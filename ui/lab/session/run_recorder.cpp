@@ -51,6 +51,11 @@ std::shared_ptr<LabRun> RunRecorder::makeRun(const RunSource& source, const Sour
     run->scenario = started.scenario;
     run->color = report::colorRoleOf(started.scenario.protocol.id);
     run->folder = started.folder;
+    for (const SourceRun& other : source.runs()) {
+        if (&other != &started) {
+            run->opponentFolder = other.folder;
+        }
+    }
     run->engine = started.engine;
     run->ownsFolder = started.isNew && !m_history.isTemporary();
     run->leader = m_origin.leader;

@@ -29,6 +29,7 @@ constexpr QLatin1String kShadeField("shade");
 constexpr QLatin1String kCheckedField("checked");
 constexpr QLatin1String kPinnedField("pinned");
 constexpr QLatin1String kRivalField("rival");
+constexpr QLatin1String kOpponentFolderField("opponent folder");
 constexpr QLatin1String kRuleNumberField("rule number");
 constexpr QLatin1String kRuleFileField("rule file");
 
@@ -64,6 +65,7 @@ std::vector<QVariantMap> storedRunEntries()
 void takeLabelOfEntry(const QVariantMap& entry, LabRun& run)
 {
     run.ownsFolder = entry[kOwnsFolderField].toBool();
+    run.opponentFolder = entry[kOpponentFolderField].toString();
     run.number = entry[kNumberField].toInt();
     run.name = entry[kNameField].toString();
     run.color.shade = int(entry.value(kShadeField, run.color.shade).toUInt() % unsigned(report::kLineStyles));
@@ -83,6 +85,7 @@ QVariantMap entryOfRun(const LabRun& run)
     QVariantMap entry = entryFieldsOf(run);
     entry[kFolderField] = run.folder;
     entry[kOwnsFolderField] = run.ownsFolder;
+    entry[kOpponentFolderField] = run.opponentFolder;
     if (run.rule) {
         entry[kRuleNumberField] = run.rule->number;
         entry[kRuleFileField] = run.rule->file;
