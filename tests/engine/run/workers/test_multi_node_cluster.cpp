@@ -338,7 +338,7 @@ private Q_SLOTS:
             return rig.parts[0]->group.network().totals().sent - before;
         };
         QCOMPARE(sentWhileLate(""), std::uint64_t{0});
-        QVERIFY(sentWhileLate(" protocol.timeout_s=1") > 0);  // The user's own timeout is kept.
+        QVERIFY(sentWhileLate(" protocol.timeout_s=2") > 0);  // The user's own timeout is kept.
     }
 
     void onRealPcsRoundsGoOnSoonAfterAnOutage_data() { addRows(kWaitingForAll, 3); }
