@@ -460,11 +460,17 @@ private Q_SLOTS:
             const test::RandomSettings drawn(seed);
             lab.load(test::documentFrom(drawn.file));
             QCOMPARE(lab.settings().setField("protocol.id", '"' + drawn.protocol + '"'), QString());
+            if (!lab.settings().scenario().sites.empty()) {
+                continue;  // Unlike in a file, a value for all sites replaces their own; test_site_conditions has that.
+            }
             for (const std::string& setting : drawn.values) {
                 const std::string key = keyOfSetting(setting);
                 QCOMPARE(lab.settings().setField(key, setting.substr(key.size() + 1)), QString());
             }
-            QCOMPARE(toJson(lab.settings().scenario()), toJson(test::scenarioFrom(drawn.editedFile())));
+            const nlohmann::json differences =
+                nlohmann::json::diff(nlohmann::json::parse(toJson(lab.settings().scenario())),
+                                     nlohmann::json::parse(toJson(test::scenarioFrom(drawn.editedFile()))));
+            QVERIFY2(differences.empty(), (differences.dump() + " in " + drawn.editedFile()).c_str());
         }
     }
 
