@@ -7,11 +7,14 @@
 #include <tbb/global_control.h>
 #include <tbb/task_arena.h>
 
+#include <cassert>
 #include <utility>
 
 namespace gossip {
 
 namespace {
+
+thread_local bool hasRunTasks = false;
 
 /// TBB's limit on threads applies to the whole process, and the lowest of several limits wins. If each executor set its
 /// own, a busy one could keep all threads for good, so there is a single limit for their sum.
@@ -40,6 +43,7 @@ struct Executor::Arena : tbb::task_arena {
 // The 0 reserves no slot of the arena for the calling thread, which never runs tasks.
 Executor::Executor(int threads) : m_threads(threads), m_arena(std::make_unique<Arena>(threads, 0U))
 {
+    assert(!hasRunTasks);
     changeReservedThreads(m_threads);
 }
 
@@ -64,10 +68,8 @@ void Executor::enqueue(std::function<void()> task)
 
 void Executor::runNext()
 {
-    thread_local bool hasLowPriority = false;
-    if (!hasLowPriority) {
+    if (!std::exchange(hasRunTasks, true)) {
         platform::lowerThreadPriority();
-        hasLowPriority = true;
     }
     const Lock lock(m_mutex);
     if (!m_isClosing) {

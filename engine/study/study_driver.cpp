@@ -2,11 +2,11 @@
 #include "engine/study/study_driver.h"
 
 #include "engine/core/elapsed.h"
-#include "engine/core/executor.h"
 #include "engine/core/mutex.h"
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/file_handle.h"
 #include "engine/core/platform/folder_lock.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -20,6 +20,7 @@
 #include <chrono>
 #include <cmath>
 #include <filesystem>
+#include <future>
 #include <set>
 
 namespace gossip::study {
@@ -118,16 +119,27 @@ public:
     Result<void> run()
     {
         m_outcome = saveProgress();
-        Executor executor(m_sites.concurrentTrainings());
-        for (std::size_t task = 0; task < m_trainings.size(); ++task) {
-            // Several nodes must train in the same order. The executor keeps none, so each task takes the next index.
-            executor.enqueue([this] { runTraining(m_next++); });
+        // A training waits for executors of its own, and on a thread of TBB it could keep them from getting one.
+        std::vector<std::future<void>> threads;
+        for (int i = 0; i < m_sites.concurrentTrainings(); ++i) {
+            threads.push_back(std::async(std::launch::async, [this] { runTrainingsInOrder(); }));
         }
-        executor.wait();
+        for (std::future<void>& thread : threads) {
+            thread.get();
+        }
         return m_outcome;
     }
 
 private:
+    /// Several nodes must train in the same order, so each thread takes the next index.
+    void runTrainingsInOrder()
+    {
+        platform::lowerThreadPriority();
+        for (std::size_t index = m_next++; index < m_trainings.size(); index = m_next++) {
+            runTraining(index);
+        }
+    }
+
     void runTraining(std::size_t index)
     {
         const bool isFinished = m_before.bytesSent[index].has_value();
