@@ -19,7 +19,7 @@ COMPARISON = json.loads((Path(__file__).parents[2] / "resources/comparisons/pape
 RATE, AVERAGE, COUPLING = "training.learning_rate", "training.running_average", "protocol.alpha"
 SHORT_RUN = ["stop.epochs=4", "dataset.split.validation_share=0.04", "dataset.test_limit=100", "evaluation.every_s=3600"]
 COLORS = ["#0b6bcb", "#666666", "#0f7a63", "#c85f0a", "#b0b0b0"]
-LEVELS = [0.65, 0.7]
+LEVELS = [0.65]
 
 
 def rows_of(file):
