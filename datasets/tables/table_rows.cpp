@@ -5,7 +5,7 @@
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
-#include <ranges>
+#include <numeric>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -136,7 +136,8 @@ void TableRows::blank(std::size_t row, std::size_t column)
 {
     Place& place = m_places[column][fileOf(row)];
     if (place.codes.empty()) {
-        place.codes.assign_range(std::views::iota(0U, place.cells->codeCount()));
+        place.codes.resize(place.cells->codeCount());
+        std::ranges::iota(place.codes, 0U);
     }
     place.codes[place.cells->codeOf(m_rows[row].inFile)] = TableColumn::kEmpty;
 }

@@ -4,8 +4,10 @@
 #include "engine/run/folder/run_migration.h"
 #include "engine/run/folder/run_tables.h"
 
+#include <algorithm>
 #include <concepts>
 #include <functional>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -21,7 +23,7 @@ public:
 
     LongTable(const CsvSchema<Row>& table, std::vector<std::string> labelNames) : m_table(table)
     {
-        labelNames.append_range(table.columnNames());
+        std::ranges::move(table.columnNames(), std::back_inserter(labelNames));
         m_text = csvHeader(labelNames);
     }
 

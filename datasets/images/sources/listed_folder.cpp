@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <map>
 #include <ranges>
 
@@ -50,7 +51,7 @@ std::string firstTextsOf(const std::string& path)
             break;
         }
         if (const Result<std::vector<std::uint8_t>> xml = (*archive)->read(std::size_t(index))) {
-            texts.append_range(*xml | std::views::take(4 * kHeadBytes));
+            std::ranges::copy(*xml | std::views::take(4 * kHeadBytes), std::back_inserter(texts));
         }
     }
     return texts;

@@ -107,8 +107,8 @@ Result<std::vector<LocalizedText>> exportRuns(const std::vector<ExportedRun>& ru
     std::vector<LocalizedText> notes;
     const auto labelNames = [&keys](std::initializer_list<std::string> ofRows) {
         std::vector<std::string> names = {"run", "name"};
-        names.append_range(keys);
-        names.append_range(ofRows);
+        names.insert(names.end(), keys.begin(), keys.end());
+        names.insert(names.end(), ofRows);
         return names;
     };
     LongTable events(eventsTable(), labelNames({}));
