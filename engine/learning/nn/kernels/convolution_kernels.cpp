@@ -101,13 +101,15 @@ GOSSIP_KERNEL void sumSomePixels(const PixelSumArgs& s, const PixelPair* pixels,
             sums[p][b] += others[p][b];
         }
     }
+    const Floats lowerBound = s.lowerBound - Floats{};
     GOSSIP_UNROLL
     for (std::size_t p = 0; p < Pixels; ++p) {
         GOSSIP_UNROLL
         for (std::size_t b = 0; b < Blocks; ++b) {
             // The comparison preserves NaN, so that divergence is detected.
-            vectorAt<N>(to + pixels[p].to + b * s.toBlock) =
-                sums[p][b] < s.lowerBound ? s.lowerBound - Floats{} : sums[p][b];
+            Floats sum = sums[p][b];
+            copyWhereGreater(lowerBound, sum, lowerBound, sum);
+            vectorAt<N>(to + pixels[p].to + b * s.toBlock) = sum;
         }
     }
 }
@@ -301,7 +303,11 @@ GOSSIP_KERNEL void backwardRelu(std::size_t floats, const float* dst, float* dif
 {
     using Floats = typename Lanes<N>::Floats;
     for (std::size_t i = 0; i < floats; i += N) {
-        vectorAt<N>(diff + i) = vectorAt<N>(dst + i) > Floats{} ? vectorAt<N>(diff + i) : Floats{};
+        const Floats output = vectorAt<N>(dst + i);
+        const Floats gradient = vectorAt<N>(diff + i);
+        Floats passed{};
+        copyWhereGreater(output, Floats{}, gradient, passed);
+        vectorAt<N>(diff + i) = passed;
     }
 }
 

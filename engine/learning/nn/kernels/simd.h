@@ -37,6 +37,22 @@ SimdLevel activeSimdLevel();
 #define GOSSIP_AVX512
 #endif
 
+/// Copies those lanes of \p value to \p target in which \p a is greater than \p b. NaN is neither greater nor less.
+/// Kernels must compare vectors with this. GCC chooses the kind of mask by the function in which a comparison is
+/// written, so within a GOSSIP_KERNEL it would compare the lanes of AVX-512 one by one.
+template <class Compared, class Vector>
+GOSSIP_KERNEL void copyWhereGreater(const Compared& a, const Compared& b, const Vector& value, Vector& target)
+{
+    target = a > b ? value : target;
+}
+
+template <class Compared, class Vector>
+requires(sizeof(Vector) == sizeof(Lanes<16>::Floats)) GOSSIP_AVX512
+    inline void copyWhereGreater(const Compared& a, const Compared& b, const Vector& value, Vector& target)
+{
+    target = a > b ? value : target;
+}
+
 /// Wraps the kernel \p Body in one entry point per instruction set.
 template <auto Body>
 struct Compiled;
@@ -45,7 +61,7 @@ template <class... Arguments, void (*Body)(Arguments...)>
 struct Compiled<Body> {
     static void plain(Arguments... arguments) { Body(arguments...); }
     GOSSIP_AVX2 static void avx2(Arguments... arguments) { Body(arguments...); }
-    GOSSIP_AVX512 static void avx512(Arguments... arguments) { Body(arguments...); }
+    [[gnu::flatten]] GOSSIP_AVX512 static void avx512(Arguments... arguments) { Body(arguments...); }
 };
 
 /// Returns the kernel \p Body compiled for the instruction set with vectors of \p N floats.

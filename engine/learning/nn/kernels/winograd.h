@@ -84,8 +84,9 @@ GOSSIP_KERNEL void transformSquares(std::size_t count, const float* from, TileSt
                 Floats sum;
                 combine(Matrix[x], row, sum);
                 // Subtracting a zero vector broadcasts the scalar to all lanes. The comparison preserves NaN.
-                *reinterpret_cast<Floats*>(to + y * written.row + x * written.column) =
-                    sum < lowerBound ? lowerBound - Floats{} : sum;
+                const Floats least = lowerBound - Floats{};
+                copyWhereGreater(least, sum, least, sum);
+                *reinterpret_cast<Floats*>(to + y * written.row + x * written.column) = sum;
             }
         }
     }

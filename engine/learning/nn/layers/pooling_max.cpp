@@ -19,10 +19,9 @@ GOSSIP_KERNEL void takeLarger(const float* pixel, int position, typename Lanes<N
                               typename Lanes<N>::Ints& from)
 {
     const auto values = *reinterpret_cast<const typename Lanes<N>::Floats*>(pixel);
-    const auto isLarger = values > largest;
     // Adding a scalar to a zero vector broadcasts it to all lanes. Unlike in global pooling, NaN never wins here.
-    from = isLarger ? typename Lanes<N>::Ints{} + position : from;
-    largest = isLarger ? values : largest;
+    copyWhereGreater(values, largest, typename Lanes<N>::Ints{} + position, from);
+    copyWhereGreater(values, largest, values, largest);
 }
 
 /// The part of the input that one pooling window covers.
@@ -119,7 +118,9 @@ GOSSIP_KERNEL void backwardRow(const MaxPoolingShape& s, int position, OutputRan
         for (std::size_t lane = 0; lane < s.lanes; lane += N, diffDst += N, argmax += N) {
             const auto from = __builtin_convertvector(*reinterpret_cast<const typename Lanes<N>::Shorts*>(argmax),
                                                       typename Lanes<N>::Ints);
-            const Floats own = from == position ? *reinterpret_cast<const Floats*>(diffDst) : Floats{};
+            Floats own = *reinterpret_cast<const Floats*>(diffDst);
+            // Positions are not negative, so the exclusive or is positive wherever they differ.
+            copyWhereGreater(from ^ position, typename Lanes<N>::Ints{}, Floats{}, own);
             auto& sum = *reinterpret_cast<Floats*>(diffSrc + lane);
             sum = Adds ? sum + own : own;
         }
