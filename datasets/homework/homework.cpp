@@ -235,7 +235,7 @@ std::optional<Student> studentInGroupsOf(HandedInFile file, const std::set<std::
 /// Moves the files of all but the last attempt, which Blackboard also delivers, to \p passedOver.
 void passOverEarlierAttempts(HandedInFiles& files, std::vector<std::string>& passedOver)
 {
-    const auto timeOf = [](const HandedInFile& file) { return blackboardNameOf(file).value_or({}).time; };
+    const auto timeOf = [](const HandedInFile& file) { return blackboardNameOf(file).value_or(BlackboardName()).time; };
     const std::string last = std::ranges::max(files | std::views::transform(timeOf));
     std::erase_if(files, [&](const HandedInFile& file) {
         if (timeOf(file) < last) {

@@ -95,7 +95,8 @@ std::optional<double> parseShownNumber(std::string_view cell, char decimal)
     std::string text(cell);
     if (!std::ranges::all_of(cell, isAscii) || cell.contains('\\')) {
         text.clear();
-        std::ranges::transform(decodeUtf8(cell).value_or({}), std::back_inserter(text), asciiInNumber);
+        std::ranges::transform(decodeUtf8(cell).value_or(std::vector<char32_t>()), std::back_inserter(text),
+                               asciiInNumber);
     }
     if (text.starts_with("- ")) {  // Excel shows ▲ 3.0.
         text.erase(1, text.find_first_not_of(' ', 1) - 1);
