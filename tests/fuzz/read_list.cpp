@@ -16,11 +16,11 @@ std::vector<QByteArray> fuzz::seeds()
             "\x83\x74\x83\x40\x83\x43\x83\x8B,\x94\xBB\x92\xE8\nok/1.png,dent\nng/\x95\x94\x95\x69.png,good\n"};
 }
 
-static std::shared_ptr<test::MemoryTree> someFolder()
+static std::shared_ptr<test::MemoryTree> folderOf(std::initializer_list<const char*> names)
 {
     datasets::ListingBuilder builder;
     std::size_t entry = 0;
-    for (const char* name : {kList, "ok/1.png", "ok/2.png", "ng/3.png", "ng/部品.png", "1.png"}) {
+    for (const char* name : names) {
         fuzz::must(bool(builder.addFile(name, 1, 1, entry++)));
     }
     return std::make_shared<test::MemoryTree>(builder.finish());
@@ -28,14 +28,17 @@ static std::shared_ptr<test::MemoryTree> someFolder()
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    static const std::shared_ptr<test::MemoryTree> folder = someFolder();
+    static const std::shared_ptr<test::MemoryTree> folder =
+        folderOf({kList, "ok/1.png", "ok/2.png", "ng/3.png", "ng/部品.png", "1.png"});
+    static const std::shared_ptr<test::MemoryTree> list = folderOf({kList});
     folder->contents[kList].assign(data, data + size);
+    list->contents = folder->contents;
     // The file names never change, and guessing patterns for them would take nearly all the time.
     ImportSpec options;
     options.classPattern = "none";
     options.partPattern = "none";
     options.viewPattern = "none";
-    fuzz::readImages({folder, true, kList}, options);
+    fuzz::readImages({folder, true, list}, options);
     fuzz::readImages({folder, true}, options);
     return 0;
 }
