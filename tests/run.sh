@@ -73,11 +73,12 @@ install_cpp_onnxruntime() {
     fi
 }
 
+# download_backbone PRESET
 # The real weights of the backbone are fetched once, with our own command. Without them some tests skip, except in CI.
 download_backbone() {
     heading "pretrained backbone"
     if ! XDG_DATA_HOME=$PWD/build/pretrained XDG_DATA_DIRS=$PWD/build/pretrained \
-        build/release/bin/gossiplab-cli models download dinov2-small --yes --quiet; then
+        "build/$1/bin/gossiplab-cli" models download dinov2-small --yes --quiet; then
         [[ -z ${CI:-} ]]
     fi
 }
@@ -117,7 +118,7 @@ not_by_default='stress|fuzz|slow|package'
 build_everything() {
     install_onnxruntime
     build release --target gossiplab all "$@"   # Naming the window makes a missing Qt an error.
-    download_backbone
+    download_backbone release
 }
 
 check_format() {
@@ -129,7 +130,9 @@ check_format() {
 # It uses one random case, because sanitized code is about ten times slower.
 run_sanitized() {
     app/install-packages.sh full
-    build "$1" --target "$2"
+    install_onnxruntime
+    build "$1" --target gossiplab-cli "$2"
+    download_backbone "$1"
     GOSSIP_TEST_SEEDS=1 run_tests "$1" "${@:3}"
 }
 
