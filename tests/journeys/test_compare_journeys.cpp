@@ -50,7 +50,7 @@ bool TestCompareJourneys::askWhatToUse()
 {
     compare().form().seeds = 3;
     click("Start");
-    return QTest::qWaitFor([this] { return compare().canExport() && !compare().isReading(); }, 4 * kPatienceMs);
+    return QTest::qWaitFor([this] { return compare().canExport() && !compare().isReading(); }, kPatienceMs);
 }
 
 void TestCompareJourneys::pingAndBandwidthLeadToASettingAndAReport()

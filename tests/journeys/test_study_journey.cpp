@@ -105,7 +105,7 @@ void TestStudyJourney::initTestCase()
 
 void TestStudyJourney::waitForStudy()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(!study().isActive() && !study().isReading(), 4 * kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!study().isActive() && !study().isReading(), kPatienceMs);
     QVERIFY2(study().hasResults(), qPrintable(study().failure()));
     processPendingEvents();
 }

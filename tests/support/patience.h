@@ -3,7 +3,7 @@
 
 namespace gossip::test {
 
-/// How long a test waits for a condition. Qt's default of 5 s is too short on a busy PC or under a sanitizer.
-inline constexpr int kPatienceMs = 60000;
+/// How long a test waits for a condition. Under ThreadSanitizer on an older PC, a run can take over a minute.
+inline constexpr int kPatienceMs = 240000;
 
 }  // namespace gossip::test

@@ -130,7 +130,7 @@ class TestOtherPcs : public QObject {
     {
         for (MainWindow* window : {&osaka(), &nagoya()}) {
             QTRY_VERIFY_WITH_TIMEOUT(studyOf(*window).hasResults() || !studyOf(osaka()).failure().isEmpty(),
-                                     4 * kPatienceMs);
+                                     kPatienceMs);
             QCOMPARE(studyOf(osaka()).failure() + studyOf(*window).failure(), QString());
         }
     }
