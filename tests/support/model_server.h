@@ -23,7 +23,7 @@ public:
         QStringList arguments{"-B", GOSSIP_SOURCE_DIR "/tests/support/model_server.py", weightsFile(),
                               m_folder.filePath("log")};
         m_process.start("python3", certificate.isEmpty() ? arguments : arguments << certificate);
-        while (!m_process.canReadLine() && m_process.waitForReadyRead(kProgramTimeoutMs)) {}
+        while (!m_process.canReadLine() && m_process.waitForReadyRead(kPatienceMs)) {}
         m_address = "127.0.0.1:" + m_process.readLine().trimmed();
     }
     ~ModelServer()

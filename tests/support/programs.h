@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/support/patience.h"
+
 #include <QByteArray>
 #include <QFile>
 #include <QJsonDocument>
@@ -12,9 +14,6 @@
 
 /// Runs the built command-line program as a separate process.
 namespace gossip::test {
-
-/// This only ends a program that hangs. Under ThreadSanitizer, a tuned comparison takes over a minute on an older PC.
-inline constexpr int kProgramTimeoutMs = 240000;
 
 struct Ended {
     int code = -1;
@@ -33,7 +32,7 @@ inline Ended runProgram(const QString& command, const QStringList& arguments,
     QProcess process;
     process.setProcessEnvironment(environment);
     process.start(command, arguments);
-    if (!process.waitForFinished(kProgramTimeoutMs) || process.exitStatus() != QProcess::NormalExit) {
+    if (!process.waitForFinished(kPatienceMs) || process.exitStatus() != QProcess::NormalExit) {
         process.kill();
         process.waitForFinished();
         return {-1, QString(),

@@ -531,7 +531,7 @@ void TestCli::aRunWhoseFolderIsRemovedFails()
     QProcess process;
     startEndless(process);
     QDir(at(QStringLiteral("r"))).removeRecursively();
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     QCOMPARE(process.exitCode(), 1);
     QVERIFY(QString::fromUtf8(process.readAllStandardError()).contains(QStringLiteral("removed")));
 }
@@ -632,7 +632,7 @@ void TestCli::shippedScenariosAreReadableByName()
 void TestCli::startEndless(QProcess& process)
 {
     process.start(program(), {"run", "small.json", "--out", "r", "--set", "stop.steps=0", "--set", "stop.seconds=600"});
-    QTRY_VERIFY_WITH_TIMEOUT(rowsOf(QStringLiteral("r/metrics.csv")).size() > 8, kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(rowsOf(QStringLiteral("r/metrics.csv")).size() > 8, kPatienceMs);
 }
 
 void TestCli::interruptStopsCleanlyWithEverythingWritten_data()
@@ -648,7 +648,7 @@ void TestCli::interruptStopsCleanlyWithEverythingWritten()
     QProcess process;
     startEndless(process);
     QCOMPARE(::kill(pid_t(process.processId()), signal), 0);
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
     QCOMPARE(process.exitCode(), 128 + signal);
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("outcome")].toString(),
@@ -663,7 +663,7 @@ void TestCli::killLeavesWhatWasRecordedReadable()
     startEndless(process);
     const auto before = rowsOf(QStringLiteral("r/metrics.csv")).size();
     process.kill();  // signal 9
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     QVERIFY(gossip::parseScenario(contentOf(QStringLiteral("r/scenario.json")).toStdString()));
     const auto metrics = rowsOf(QStringLiteral("r/metrics.csv"));
     QVERIFY(metrics.size() >= before);

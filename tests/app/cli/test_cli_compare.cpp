@@ -132,10 +132,10 @@ void TestCliCompare::processesShareATunedComparisonAndSurviveAKill()
     for (QProcess& process : processes) {
         process.start(program(), tuned + QStringList{at("shared")});
     }
-    QTRY_VERIFY_WITH_TIMEOUT(QDir(at("shared/runs")).exists(), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(QDir(at("shared/runs")).exists(), kPatienceMs);
     processes[0].kill();
     for (QProcess& process : processes) {
-        QTRY_VERIFY_WITH_TIMEOUT(process.state() == QProcess::NotRunning, kProgramTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(process.state() == QProcess::NotRunning, kPatienceMs);
         QVERIFY2(&process == &processes[0] || process.exitCode() == 0, process.readAllStandardError().constData());
     }
     QVERIFY(!contentOf(at("alone/comparison.csv")).isEmpty());
@@ -172,9 +172,9 @@ void TestCliCompare::interruptPrintsTheResumeCommand()
     write("long.json", R"({"scenario": "small.json", "seeds": [1], "vary": {"stop.steps": [200, 1000000000]}})");
     QProcess process;
     process.start(program(), {"compare", at("long.json"), "--out", at("out"), "--quiet", "--jobs", "1"});
-    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kPatienceMs);
     QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     QCOMPARE(process.exitCode(), 128 + SIGINT);
     const QString out = QString::fromUtf8(process.readAllStandardOutput());
     QVERIFY2(out.contains(QStringLiteral("1 of 2 runs have finished.\nTo continue: gossiplab-cli compare %1 --resume")
@@ -262,7 +262,7 @@ void TestCliCompare::killedAgainAndAgainItEndsAsIfNeverKilled()
         process.start(program(), again);
         if (!process.waitForFinished(int(random.bounded(30, 400)))) {
             process.kill();
-            QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+            QVERIFY(process.waitForFinished(kPatienceMs));
             ++killed;
         } else {
             QCOMPARE(process.exitCode(), 0);

@@ -155,7 +155,7 @@ void TestCliData::theOptionsOfAQuestionAnswerItInAShell()
     QProcess shell;
     shell.setProcessEnvironment(m_environment);
     shell.start("sh", {"-c", R"("$0" data "$1" )" + options, test::program(), data});
-    QVERIFY(shell.waitForFinished(test::kProgramTimeoutMs));
+    QVERIFY(shell.waitForFinished(test::kPatienceMs));
     const QString answered = QString::fromUtf8(shell.readAllStandardOutput());
     QVERIFY2(answered.contains("it's $HOME (good)"), qPrintable(answered));
     QVERIFY2(!answered.contains("good_class"), qPrintable(answered));
@@ -204,7 +204,7 @@ void TestCliData::twoProgramsMayOpenOneFolderAtOnce()
             program.start(test::program(), arguments);
         }
         for (QProcess& program : programs) {
-            QVERIFY(program.waitForFinished(test::kProgramTimeoutMs));
+            QVERIFY(program.waitForFinished(test::kPatienceMs));
             QCOMPARE(program.exitCode(), 0);
             QCOMPARE(QString::fromUtf8(program.readAllStandardOutput()), alone);
         }

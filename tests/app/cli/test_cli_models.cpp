@@ -111,7 +111,7 @@ void TestCliModels::ctrlCCancels()
     qputenv("HF_ENDPOINT", m_server->endpoint("stalled"));
     QProcess process;
     process.start(program(), {"models", "download", "dinov2-small"});
-    QTRY_VERIFY_WITH_TIMEOUT(!m_server->requests().isEmpty(), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_server->requests().isEmpty(), kPatienceMs);
     QCOMPARE(shell("kill -INT $0", QString::number(process.processId())).code, 0);
     QVERIFY(process.waitForFinished());
     QCOMPARE(process.exitCode(), 1);

@@ -92,7 +92,7 @@ void TestCliProcess::aBrokenPipeDoesNotEndTheRun()
     // The reader closes the pipe after the first line of progress.
     const Ended ended = shell(QStringLiteral("{ \"$0\" run small.json --out r; echo $? > code; } 2>&1 | head -1"));
     QCOMPARE(ended.out.count(QLatin1Char('\n')), 1);
-    QTRY_COMPARE_WITH_TIMEOUT(contentOf(QStringLiteral("code")), QByteArray("0\n"), kProgramTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(contentOf(QStringLiteral("code")), QByteArray("0\n"), kPatienceMs);
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json")).value(QStringLiteral("outcome")).toString(),
              QStringLiteral("finished"));
 }
@@ -102,14 +102,14 @@ void TestCliProcess::aSuspendedProcessStopsItsClock()
     QProcess process;
     process.start(program(), {"run", "small.json", "--out", "r", "--quiet", "--set", R"(stop={"seconds": 1000})",
                               "--set", "workers.step_ms=10"});
-    QTRY_VERIFY_WITH_TIMEOUT(contentOf(QStringLiteral("r/metrics.csv")).count('\n') > 3, kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(QStringLiteral("r/metrics.csv")).count('\n') > 3, kPatienceMs);
     const auto pid = pid_t(process.processId());
     ::kill(pid, SIGSTOP);
     // Elapsed real time is under test: the run must not count the time for which its process is suspended.
     QTest::qSleep(3000);
     ::kill(pid, SIGCONT);
     ::kill(pid, SIGINT);
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     const QJsonObject summary = jsonFile(QStringLiteral("r/summary.json"));
     const double countedS =
         summary.value(QStringLiteral("final")).toObject().value(QStringLiteral("time_s")).toDouble();
@@ -126,9 +126,9 @@ void TestCliProcess::sigtermWorksWhileReadingTheScenario()
         QProcess process;
         process.start(program(), command + QStringList{"--out", "r", pipe});
         int writer = -1;  // Opens once the pipe has a reader.
-        QTRY_VERIFY_WITH_TIMEOUT((writer = ::open(qPrintable(pipe), O_WRONLY | O_NONBLOCK)) >= 0, kProgramTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT((writer = ::open(qPrintable(pipe), O_WRONLY | O_NONBLOCK)) >= 0, kPatienceMs);
         ::kill(pid_t(process.processId()), SIGTERM);
-        const bool hasExited = process.waitForFinished(kProgramTimeoutMs);
+        const bool hasExited = process.waitForFinished(kPatienceMs);
         ::close(writer);
         QVERIFY(hasExited);
         QVERIFY(!QFile::exists(QStringLiteral("r")));
@@ -319,12 +319,12 @@ void TestCliProcess::aStudySavesDespiteARepeatedSigterm()
 {
     QProcess process;
     process.start(program(), {"study", "small.json", "--out", "r", "--quiet", "--set", "stop.steps=1000000"});
-    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists("r/study.json"), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists("r/study.json"), kPatienceMs);
     const auto pid = pid_t(process.processId());
     ::kill(pid, SIGTERM);
     QTest::qSleep(2);  // Signals that arrive together count as one.
     ::kill(pid, SIGTERM);
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     QCOMPARE(process.exitCode(), 128 + SIGTERM);
     QVERIFY(process.readAllStandardError().contains("--resume"));
 }

@@ -94,10 +94,10 @@ void TestCliResume::runAndEnd(const QStringList& arguments, int runMs, int signa
     QProcess process;
     process.start(program(), arguments);
     QVERIFY(process.waitForStarted());
-    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(at(QStringLiteral("run/checkpoint/state"))), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(at(QStringLiteral("run/checkpoint/state"))), kPatienceMs);
     if (!process.waitForFinished(runMs)) {
         ::kill(pid_t(process.processId()), signal);
-        QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+        QVERIFY(process.waitForFinished(kPatienceMs));
     }
 }
 
@@ -311,7 +311,7 @@ void TestCliResume::aFolderIsLockedWhileBeingWritten()
         QDir(folder).removeRecursively();
         QProcess first;
         first.start(program(), command);
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder + QStringLiteral("/scenario.json")), kProgramTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder + QStringLiteral("/scenario.json")), kPatienceMs);
         const QString owner =
             QStringLiteral("is being written by gossiplab-cli (process %1, since ").arg(first.processId());
         for (const QStringList& second : {run, run + QStringList{QStringLiteral("--resume")}}) {
@@ -343,7 +343,7 @@ void TestCliResume::onlyOneConcurrentProcessGetsTheFolder()
     }
     QList<int> winners;
     for (int i = 0; i < kPrograms; ++i) {
-        QVERIFY(programs[std::size_t(i)]->waitForFinished(kProgramTimeoutMs));
+        QVERIFY(programs[std::size_t(i)]->waitForFinished(kPatienceMs));
         const QByteArray errorOutput = programs[std::size_t(i)]->readAllStandardError();
         if (programs[std::size_t(i)]->exitCode() == 0) {
             winners << i;
@@ -369,8 +369,8 @@ void TestCliResume::folderStateReflectsHowTheRunEnded()
     process.start(program(), {QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
                               at(QStringLiteral("run")), QStringLiteral("--quiet"), QStringLiteral("--set"),
                               QStringLiteral("checkpoint.every_s=0")});
-    QTRY_COMPARE_WITH_TIMEOUT(gossip::runFolderState(folder), gossip::RunFolderState::beingWritten, kProgramTimeoutMs);
-    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at(QStringLiteral("run/metrics.csv"))).count('\n') > 3, kProgramTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(gossip::runFolderState(folder), gossip::RunFolderState::beingWritten, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at(QStringLiteral("run/metrics.csv"))).count('\n') > 3, kPatienceMs);
     process.kill();
     QVERIFY(process.waitForFinished());
     QCOMPARE(gossip::runFolderState(folder), gossip::RunFolderState::unsaved);

@@ -83,7 +83,7 @@ void TestPackage::programsFindTheirFilesWhereverTheyAreMoved()
         QFile file(settings);
         return file.open(QIODevice::ReadOnly) && file.readAll().contains("[runs]");
     };
-    QTRY_VERIFY_WITH_TIMEOUT(hasOpenedRun() || window.state() == QProcess::NotRunning, kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(hasOpenedRun() || window.state() == QProcess::NotRunning, kPatienceMs);
     QVERIFY2(window.state() == QProcess::Running, window.readAllStandardError().constData());
     window.kill();
     window.waitForFinished();

@@ -46,10 +46,9 @@ void TestProgram::closedStreamDescriptorsAreNotReused()
     const auto file = [&process](const QString& name) {
         return QFileInfo(QStringLiteral("/proc/%1/%2").arg(process.processId()).arg(name)).symLinkTarget();
     };
-    QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("exe")), QFileInfo(m_window).canonicalFilePath(), kProgramTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("exe")), QFileInfo(m_window).canonicalFilePath(), kPatienceMs);
     for (int stream = 0; stream <= 2; ++stream) {
-        QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("fd/%1").arg(stream)), QStringLiteral("/dev/null"),
-                                  kProgramTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("fd/%1").arg(stream)), QStringLiteral("/dev/null"), kPatienceMs);
     }
     process.kill();
     process.waitForFinished();
@@ -90,9 +89,9 @@ void TestProgram::sigtermShutsDownCleanly()
     process.start(m_window, {QStringLiteral("averaging")});
     QVERIFY(process.waitForStarted());
     // The signal handlers are installed before the window stores the Lab's settings.
-    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(settings), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(settings), kPatienceMs);
     process.terminate();
-    QVERIFY(process.waitForFinished(kProgramTimeoutMs));
+    QVERIFY(process.waitForFinished(kPatienceMs));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
     QCOMPARE(process.exitCode(), 0);
 }

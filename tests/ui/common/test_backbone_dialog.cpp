@@ -87,7 +87,7 @@ void TestBackboneDialog::nothingIsSentUntilTheUserClicks()
 void TestBackboneDialog::aFailureIsShownInPlaceAndCanBeRetried()
 {
     download("missing");
-    QTRY_VERIFY_WITH_TIMEOUT(status().contains("HTTP status 404"), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(status().contains("HTTP status 404"), kPatienceMs);
     QVERIFY(status().contains("another PC"));
     QVERIFY(m_dialog->isVisible());
     processPendingEvents();
@@ -95,14 +95,14 @@ void TestBackboneDialog::aFailureIsShownInPlaceAndCanBeRetried()
     QVERIFY(label->height() >= label->heightForWidth(label->width()));
 
     download("good");
-    QTRY_COMPARE_WITH_TIMEOUT(m_dialog->result(), int(QDialog::Accepted), kProgramTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_dialog->result(), int(QDialog::Accepted), kPatienceMs);
     QVERIFY(gossip::isInstalledIntact(m_small));
 }
 
 void TestBackboneDialog::aDownloadShowsProgressAndCanBeCanceled()
 {
     download("stalled");
-    QTRY_COMPARE_WITH_TIMEOUT(m_dialog->findChild<QProgressBar*>()->value(), 50, kProgramTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_dialog->findChild<QProgressBar*>()->value(), 50, kPatienceMs);
     QVERIFY(!button("Download")->isEnabled());
     QVERIFY(!button("Use a file…")->isEnabled());
     button("Cancel")->click();
@@ -115,9 +115,9 @@ void TestBackboneDialog::aDownloadShowsProgressAndCanBeCanceled()
 void TestBackboneDialog::aFileCanBeUsed()
 {
     useFile(GOSSIP_SOURCE_DIR "/LICENSE");
-    QTRY_VERIFY_WITH_TIMEOUT(status().contains("is not the file of Small"), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(status().contains("is not the file of Small"), kPatienceMs);
     useFile(m_server->weightsFile());
-    QTRY_COMPARE_WITH_TIMEOUT(m_dialog->result(), int(QDialog::Accepted), kProgramTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_dialog->result(), int(QDialog::Accepted), kPatienceMs);
     QVERIFY(gossip::isInstalledIntact(m_small));
     QCOMPARE(m_server->requests(), "");
 }

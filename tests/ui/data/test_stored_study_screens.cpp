@@ -36,7 +36,7 @@ class TestStoredStudyScreens : public QObject {
 
     void awaitRest()
     {
-        QTRY_VERIFY_WITH_TIMEOUT(!session().isActive() && !session().isReading(), test::kProgramTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!session().isActive() && !session().isReading(), test::kPatienceMs);
         processPendingEvents();
     }
 

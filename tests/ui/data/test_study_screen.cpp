@@ -40,10 +40,10 @@ namespace test_study_screen {
 
 using namespace gossip;
 using namespace gossip::ui;
+using user::kPatienceMs;
 
 namespace {
 
-constexpr int kPatienceMs = 240000;
 constexpr int kImages = 60;  // Per site and class.
 constexpr int kSide = 8;     // px
 

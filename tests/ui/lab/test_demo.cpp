@@ -26,7 +26,7 @@ using user::kPatienceMs;
 
 /// Gives the demo as an impatient presenter would. test_demo_story checks its numbers over many seeds.
 /// A scene is real training, which takes minutes under a sanitizer.
-constexpr int kSceneMs = 3 * kPatienceMs;
+constexpr int kSceneMs = 600000;
 
 class TestDemo : public QObject {
     Q_OBJECT

@@ -355,7 +355,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
         dialog.findChild<QLineEdit*>("reportTitle")->setText("Line 2");
         for (const char* ending : {".pdf", "-2.pdf"}) {  // An earlier report is never overwritten.
             user::click(dialog, "Save");
-            QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
+            QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kPatienceMs);
             QVERIFY2(pagesOf(savedFile(ending)).value(0).contains("A. Sato"), qPrintable(user::visibleText(dialog)));
             QCOMPARE(std::ranges::count_if(
                          dialog.findChildren<QLabel*>(),
@@ -373,7 +373,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     QVERIFY(!author->isVisible());
     QVERIFY(user::findIn<QCheckBox>(dialog, "Include the example images") == nullptr);
     user::click(dialog, "Save");
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kPatienceMs);
     QVERIFY2(contentOf(savedFile(".xlsx")).startsWith("PK"), qPrintable(user::visibleText(dialog)));
 
     ReportDialog failing(m_folder + "/missing", true, nullptr);
@@ -381,7 +381,7 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     user::control<QPushButton>(failing, "Save").click();
     failing.close();
     QVERIFY(failing.isHidden());
-    QTRY_VERIFY_WITH_TIMEOUT(failing.isVisible(), kProgramTimeoutMs);  // It comes back with the error.
+    QTRY_VERIFY_WITH_TIMEOUT(failing.isVisible(), kPatienceMs);  // It comes back with the error.
     QVERIFY(user::visibleText(failing).contains("missing"));
 }
 
