@@ -5,6 +5,7 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/report/report_format.h"
 #include "engine/report/study/sentences.h"
 #include "engine/report/study/study_advice.h"
 #include "engine/scenario/model_label.h"
