@@ -69,7 +69,9 @@ if(GOSSIP_GUI)
         OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
     execute_process(COMMAND ${CMAKE_STRIP} --strip-unneeded -o ${made}/libstdc++.so.6 ${runtime} COMMAND_ERROR_IS_FATAL ANY)
     install(FILES ${made}/libstdc++.so.6 DESTINATION lib/gossiplab/runtime COMPONENT runtime EXCLUDE_FROM_ALL)
-    set_target_properties(gossiplab gossiplab-cli PROPERTIES INSTALL_RPATH $ORIGIN/../lib/gossiplab/runtime)
+    # In the build folder, CMake would reserve room for this path with empty entries, which mean the current folder.
+    set_target_properties(gossiplab gossiplab-cli PROPERTIES INSTALL_RPATH $ORIGIN/../lib/gossiplab/runtime
+        INSTALL_RPATH_USE_LINK_PATH ON BUILD_WITH_INSTALL_RPATH ON)
 
     set(CPACK_GENERATOR DEB)
     set(CPACK_PACKAGE_NAME gossiplab)

@@ -20,6 +20,7 @@ private Q_SLOTS:
     void closedStreamDescriptorsAreNotReused();
     void refusedThreadsAreOneSentence();
     void helpAndVersionNeedNoDisplay();
+    void librariesInTheCurrentFolderAreIgnored();
     void sigtermShutsDownCleanly();
 
 private:
@@ -78,6 +79,16 @@ void TestProgram::helpAndVersionNeedNoDisplay()
             shell(QStringLiteral("env -u DISPLAY QT_QPA_PLATFORM=xcb \"$0\" ") + QLatin1String(option), m_window);
         QVERIFY2(ended.code == 0, qPrintable(ended.err));
         QVERIFY2(ended.out.contains(QStringLiteral("gossiplab")), qPrintable(ended.err));
+    }
+}
+
+void TestProgram::librariesInTheCurrentFolderAreIgnored()
+{
+    const QTemporaryDir folder;
+    QVERIFY(QFile(folder.filePath("libstdc++.so.6")).open(QIODevice::WriteOnly));
+    for (const QString& path : {m_window, program()}) {
+        const Ended ended = runProgram("env", {"--chdir", folder.path(), path, "--version"});
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));
     }
 }
 
