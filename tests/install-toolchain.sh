@@ -26,5 +26,7 @@ for name in g++ c++; do
     chmod +x "$root/usr/local/bin/$name"
 done
 ln --symbolic --force /opt/cmake/bin/{cmake,cpack,ctest} "$root/usr/local/bin"
+# These copies would hide Debian's, and the tarball takes only libraries whose licenses it knows.
+rm "$root"/opt/gcc/lib/lib{z,zstd}.so*
 echo /opt/gcc/lib >"$root/etc/ld.so.conf.d/00-gcc.conf"
 ldconfig -r "$1"
