@@ -407,8 +407,11 @@ std::optional<std::string> decodeCodePage(std::string_view text, CodePage page)
 {
     std::wstring wide;
     if (page == CodePage::utf16LittleEndian || page == CodePage::utf16BigEndian) {
+        if (text.size() % 2 != 0) {
+            return std::nullopt;
+        }
         const std::size_t high = page == CodePage::utf16BigEndian ? 0 : 1;
-        for (std::size_t i = 0; i + 1 < text.size(); i += 2) {
+        for (std::size_t i = 0; i < text.size(); i += 2) {
             wide += wchar_t(MAKEWORD(text[i + 1 - high], text[i + high]));
         }
     } else {
@@ -416,7 +419,10 @@ std::optional<std::string> decodeCodePage(std::string_view text, CodePage page)
         wide.resize(MultiByteToWideChar(UINT(page), MB_ERR_INVALID_CHARS, text.data(), int(text.size()), wide.data(),
                                         int(wide.size())));
     }
-    if (wide.empty() && !text.empty()) {
+    // The length is 0 if the text could not be widened, or if it holds half of a surrogate pair.
+    const int length =
+        WideCharToMultiByte(CP_UTF8, WC_ERR_INVALID_CHARS, wide.data(), int(wide.size()), nullptr, 0, nullptr, nullptr);
+    if (length == 0 && !text.empty()) {
         return std::nullopt;
     }
     return toUtf8(wide);

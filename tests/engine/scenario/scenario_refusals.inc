@@ -20,6 +20,7 @@ row("comma missing", R"({"name": "日本" "seed": 1})", invalidJsonAt(1, 20));
 row("path with single backslashes", R"({"dataset": {"path": "C:\data"}})", invalidJsonAt(1, 26));
 row("quotation mark missing", "{\"name\": \"a,\n\"seed\": 1}", invalidJsonAt(1, 13));
 row("Latin-1", QByteArray("{\"name\": \"caf\xE9\"}"), "line 1 is not UTF-8. Save the file as UTF-8");
+row("half a surrogate pair", QByteArray("\xFF\xFE{\0\x42\xD8", 6), "the text is not valid UTF-16. Save the file as UTF-8");
 row("UTF-16 that is cut off", QByteArray("\xFF\xFE{\0}", 5), "the text is not valid UTF-16. Save the file as UTF-8");
 row("byte order mark", "\uFEFF{,}", invalidJsonAt(1, 2));
 row("zero byte", QByteArray("{}\0{", 4), "byte 3: the file contains a null byte; it must be UTF-8 text");
