@@ -80,7 +80,7 @@ GOSSIP_CLI=linux/bin/gossiplab-cli GOSSIP_WINDOWS_CLI=$(realpath gossiplab-*/bin
 echo "The engine's tests pass."
 cd "$root"
 cmake --build build/windows --parallel "$(nproc)"
-# The long tests are left out as in tests/run.sh --all, and so are those that start Python servers or configure a Linux build.
+# The long tests are left out as in tests/run.sh --all, and so are those that start Python or configure a Linux build.
 WINEPATH="/opt/windows/bin;$(realpath "$work"/gossiplab-*/bin)" GOSSIP_TEST_SEEDS=3 \
     ctest --test-dir build/windows --output-on-failure --no-tests=error \
-    --label-exclude 'stress|fuzz|slow' --exclude-regex 'pretrained|without_'
+    --label-exclude 'stress|fuzz|slow' --exclude-regex 'pretrained|runs_export|without_'

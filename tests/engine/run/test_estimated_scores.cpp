@@ -17,6 +17,7 @@ class TestEstimatedScores : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void initTestCase();
     void aTargetHoldsOnAllSamples();
     void noCurveJumpsAtItsEnd();
 };
@@ -42,6 +43,13 @@ RunFiles runWith(Settings settings, std::uint64_t seed)
 }
 
 }  // namespace
+
+void TestEstimatedScores::initTestCase()
+{
+    if (!datasets::catalog()[0].available) {
+        QSKIP("Fashion-MNIST is not on this machine (package dataset-fashion-mnist)");
+    }
+}
 
 void TestEstimatedScores::aTargetHoldsOnAllSamples()
 {
