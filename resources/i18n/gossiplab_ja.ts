@@ -9290,6 +9290,10 @@
         <source>%1; ranges in brackets</source>
         <translation>%1（括弧内は推定範囲）</translation>
     </message>
+    <message>
+        <source>s</source>
+        <translation>秒</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>

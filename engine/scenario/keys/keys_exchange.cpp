@@ -394,7 +394,7 @@ void addExchangeKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Timeout"),
                GOSSIP_TEXT("How long a worker waits for others before it goes on without them. 0 waits indefinitely. "
                            "The default of 1 s grows with the slowest link and the slowest worker."),
-               "s")
+               GOSSIP_TEXT("s"))
         .onlyIf(exchangesModels())
         .onlyIf(protocolUsesIt(usesTimeout,
                                GOSSIP_TEXT("With this protocol, a worker waits only when it rejoins after a crash.")))

@@ -141,7 +141,8 @@ void addStopKeys(const Rows& rows)
         .reported(Reported::always);
     rows.number("stop.seconds", GOSSIP_MEMBER(stop.seconds), 0, 1e7)
         .texts(GOSSIP_TEXT("Duration"),
-               GOSSIP_TEXT("Stops the run after this many seconds, not counting pauses. 0 means no limit."), "s");
+               GOSSIP_TEXT("Stops the run after this many seconds, not counting pauses. 0 means no limit."),
+               GOSSIP_TEXT("s"));
     rows.number("stop.steps", GOSSIP_MEMBER(stop.steps), 0, 1e12)
         .texts(GOSSIP_TEXT("Training steps"),
                GOSSIP_TEXT("Stops the run after this many steps, counted across all workers. 0 means no limit."),
@@ -156,7 +157,8 @@ void addStopKeys(const Rows& rows)
 void addEvaluationKeys(const Rows& rows)
 {
     rows.number("recording.every_s", GOSSIP_MEMBER(recordingEveryS), 0.05, 3600)
-        .texts(GOSSIP_TEXT("Recording interval"), GOSSIP_TEXT("Time between two recorded rows of metrics."), "s")
+        .texts(GOSSIP_TEXT("Recording interval"), GOSSIP_TEXT("Time between two recorded rows of metrics."),
+               GOSSIP_TEXT("s"))
         .reported(Reported::never);
     rows.number("evaluation.every_s", GOSSIP_MEMBER(evaluation.everyS), 0, 3600)
         .texts(GOSSIP_TEXT("Evaluation interval"),
@@ -165,7 +167,7 @@ void addEvaluationKeys(const Rows& rows)
                    "and on the live clock keeps the evaluations within 8 % of the processor time. "
                    "Real PCs skip up to three in a row if fetching their models would cost more traffic than the "
                    "training."),
-               "s");
+               GOSSIP_TEXT("s"));
     rows.number("evaluation.samples", GOSSIP_MEMBER(evaluation.samples), 0, 1e8)
         .texts(GOSSIP_TEXT("Test samples"),
                GOSSIP_TEXT("Number of test samples from which the scores are estimated "
@@ -198,7 +200,7 @@ void addEvaluationKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Checkpoint interval"),
                GOSSIP_TEXT("Wall-clock time between checkpoints, from which an interrupted run can be resumed. 0 saves "
                            "one only at the end."),
-               "s")
+               GOSSIP_TEXT("s"))
         .reported(Reported::never);
 }
 

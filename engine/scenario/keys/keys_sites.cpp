@@ -100,13 +100,15 @@ void addPcKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Time busy"),
                GOSSIP_TEXT("The share of the time for which a busy PC is slowed by other work."));
     busy.number("pc.busy_s", GOSSIP_MEMBER(pc.busyS), kShortestFaultS, kLongestFaultS)
-        .texts(GOSSIP_TEXT("Length of a busy spell"), GOSSIP_TEXT("The mean time for which a PC stays busy."), "s");
+        .texts(GOSSIP_TEXT("Length of a busy spell"), GOSSIP_TEXT("The mean time for which a PC stays busy."),
+               GOSSIP_TEXT("s"));
     const Rows off = rows.onlyIf(somePcIs({PcKind::switchedOff}, GOSSIP_TEXT("No PC is switched off now and then.")));
     addShare(off, "pc.off_share", GOSSIP_MEMBER(pc.offShare))
         .texts(GOSSIP_TEXT("Time switched off"),
                GOSSIP_TEXT("The share of the time for which such a PC is off. It restarts as after a crash."));
     off.number("pc.off_s", GOSSIP_MEMBER(pc.offS), kShortestFaultS, kLongestFaultS)
-        .texts(GOSSIP_TEXT("Length of a switch-off"), GOSSIP_TEXT("The mean time for which a PC stays off."), "s");
+        .texts(GOSSIP_TEXT("Length of a switch-off"), GOSSIP_TEXT("The mean time for which a PC stays off."),
+               GOSSIP_TEXT("s"));
 }
 
 }  // namespace
@@ -133,7 +135,8 @@ void addDropoutKeys(const Rows& rows)
                GOSSIP_TEXT("The share of the time for which the link of each site is down, at random moments. Nobody "
                            "is told: messages wait, and the others give the site up after 2 s."));
     rows.number("network.dropout_s", GOSSIP_MEMBER(network.dropoutS), kShortestFaultS, kLongestFaultS)
-        .texts(GOSSIP_TEXT("Length of a dropout"), GOSSIP_TEXT("The mean time for which a link stays down."), "s")
+        .texts(GOSSIP_TEXT("Length of a dropout"), GOSSIP_TEXT("The mean time for which a link stays down."),
+               GOSSIP_TEXT("s"))
         .onlyIf({.holds = hasRandomDropouts, .reason = {GOSSIP_TEXT("No link drops out."), {}}, .isKept = true});
 }
 
