@@ -5,11 +5,12 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/lint.sh [COMMIT | --all | --tests | --format | --types]
+usage: tests/lint.sh [COMMIT | --recent | --all | --tests | --format | --types]
 
-Checks the C++ files that differ from COMMIT (default: HEAD), including new ones. It compiles nothing, and takes about a
-quarter of a minute per file. The checks are in .clang-format and .clang-tidy.
-With --all, it checks the whole product, a module at a time, and with --tests all tests.
+Checks the C++ files that differ from COMMIT (default: HEAD), including new ones. It compiles nothing. The checks are in
+.clang-format and .clang-tidy.
+With --recent, it checks the files that the last three days of commits have touched, counted back from the newest commit.
+With --all, it checks the whole product, and with --tests all tests.
 With --format, it checks only the format, of all files.
 With --types, it runs mypy on the Python files that tests/untyped-python.txt does not name.
 HELP
@@ -37,37 +38,45 @@ check_types() {
     echo "No type errors in ${#typed[@]} Python files."
 }
 
-# tidy BUILD_FOLDER [OPTION]...: reads the names of the files from its input.
+changed_files() {
+    git diff --name-only --diff-filter=d "$1" -- '*.h' '*.cpp' && git ls-files --others --exclude-standard -- '*.h' '*.cpp'
+}
+
+# Without the history, as in a shallow clone, every file counts as recent.
+recent_files() {
+    local base
+    base=$(git rev-list -1 --before="@$(($(git log -1 --format=%ct) - 3 * 86400))" HEAD)
+    if [[ -n $base ]]; then changed_files "$base"; else all_files; fi
+}
+
+# source_of FILE: prints FILE or, for a header, a source that includes it. The nearest is the first in this order.
+source_of() {
+    local file=$1
+    while [[ $file == *.h && ! -e ${file%.h}.cpp ]]; do
+        file=$(grep -rlF --include='*.cpp' --include='*.h' "#include \"$file\"" "${file%/*}" engine datasets ui app tests | sed -n 1p)
+    done
+    echo "${file%.*}.cpp"
+}
+
+# Reads the names of the files from its input. Parsing the headers takes much of the time, so the files of a module are checked
+# together: as its unit of a unity build, from which the other sources are removed.
 tidy() {
-    xargs --no-run-if-empty --delimiter='\n' --max-args=1 --max-procs="$(nproc)" \
-        clang-tidy-22 --quiet --extra-arg="--gcc-install-dir=$(g++ -print-file-name=)" -p "$@"
-}
-
-# configure BUILD_FOLDER [CMAKE OPTION]...
-configure() {
-    cmake --preset lint -B "$@" --log-level=WARNING >/dev/null || return
+    local build=build/lint file unit
+    cmake --preset lint --log-level=WARNING >/dev/null || return
     # The tests and the modules of the window include what moc generates.
-    ninja -C "$1" -t targets all | grep -oP '^\w+_autogen(?=:)' | xargs ninja -C "$1" >/dev/null
-}
-
-# Reads the names of the files from its input.
-tidy_files() {
-    local file
-    configure build/lint || return
-    while read -r file; do
-        # A source that this system does not compile, such as that for Windows, cannot be parsed here.
-        if [[ $file == *.h && $file != tests/* ]] || grep -qF "\"$PWD/$file\"" build/lint/compile_commands.json; then
-            echo "$file"
+    ninja -C $build -t targets all | grep -oP '^\w+_autogen(?=:)' | xargs ninja -C $build >/dev/null || return
+    while read -r file; do echo "$PWD/$(source_of "$file")"; done >$build/sources
+    grep -oP '"file": "\K[^"]+' $build/compile_commands.json | grep -vE '/qrc_|_autogen/' | sort -u | while read -r unit; do
+        if [[ $unit == "$PWD/$build/"* ]] && grep -Ff $build/sources "$unit" >$build/unit; then
+            cp $build/unit "$unit"
+        elif ! grep -qxF "$unit" $build/sources; then
+            continue
         fi
-    done | tidy build/lint
-}
-
-# tidy_modules GREP_OPTION...: checks the units whose paths the options select.
-# Most of the time goes into the headers of libraries, which a unity build reads only once per module.
-tidy_modules() {
-    local build=build/lint-unity
-    configure $build -DCMAKE_UNITY_BUILD=ON || return
-    grep -oP '"file": "\K[^"]+' $build/compile_commands.json | grep -vE '/qrc_|_autogen/' | grep "$@" | tidy $build "${config[@]}"
+        # A unit lies in the build folder, from where the configuration of the tests would not be found.
+        if [[ $unit =~ ^"$PWD"/($build/)?tests/ ]]; then echo --config-file=tests/.clang-tidy; else echo --config-file=.clang-tidy; fi
+        echo "$unit"
+    done | xargs --no-run-if-empty --delimiter='\n' --max-args=2 --max-procs="$(nproc)" \
+        clang-tidy-22 --quiet --extra-arg="--gcc-install-dir=$(g++ -print-file-name=)" -p $build
 }
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -76,30 +85,21 @@ case "$base" in
     -h | --help) usage; exit 0 ;;
     --format) check_format <<<"$(all_files)"; exit ;;
     --types) check_types; exit ;;
+    --recent) listed=$(recent_files) ;;
     --all) listed=$(all_files | grep -v '^tests/') ;;
     --tests) listed=$(all_files | grep '^tests/') ;;
     -*) usage >&2; exit 2 ;;
-    *) listed=$(git diff --name-only --diff-filter=d "$base" -- '*.h' '*.cpp' &&
-        git ls-files --others --exclude-standard -- '*.h' '*.cpp') ;;
+    *) listed=$(changed_files "$base") ;;
 esac
 if [[ -z $listed ]]; then
-    echo "No C++ file differs from $base."
+    echo "No C++ file has changed."
     exit 0
 fi
 
 app/install-packages.sh lint
 status=0
 check_format <<<"$listed" || status=1
-test_units="^$PWD/(build/lint-unity/)?tests/"
-if [[ $base == --all ]]; then
-    config=()
-    tidy_modules -vE "$test_units" || status=1
-elif [[ $base == --tests ]]; then
-    config=(--config-file=tests/.clang-tidy)   # A unit lies in the build folder, from where this file would not be found.
-    tidy_modules -E "$test_units" || status=1
-else
-    tidy_files <<<"$listed" || status=1
-fi
+tidy <<<"$listed" || status=1
 if [[ $status == 0 ]]; then
     echo "No findings in $(wc -l <<<"$listed") files."
 fi

@@ -11,6 +11,8 @@ jobs:
     steps:
       - run: apt-get update -q && apt-get install -y --no-install-recommends git ca-certificates bzip2
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0   # The history tells which files to lint.
       - uses: mamba-org/setup-micromamba@v2
       - run: tests/install-toolchain.sh /
       - run: .ci/run
