@@ -188,9 +188,14 @@ std::vector<UnusedSetting> unusedOnSeveralNodes(Scenario scenario)
 {
     scenario.clock = Clock::distributed;
     std::vector<UnusedSetting> unused = unusedSettings(scenario);
-    for (const std::string& key :
-         changedKeysWithin(scenario, {"network.latency_ms", "network.jitter_ms", "network.bandwidth_mbps",
-                                      "network.packet_loss", "network.loss", "network.server_ms"})) {
+    std::vector<std::string> simulated;
+    for (const LinkField& field : linkFields()) {
+        if (field.unit != LinkUnit::shareOfTime) {
+            simulated.push_back(field.keyOfAllSites());
+        }
+    }
+    simulated.emplace_back("network.server_ms");
+    for (const std::string& key : changedKeysWithin(scenario, simulated)) {
         // The final `true` is UnusedSetting::isKept: a scenario file may keep these values for its runs on one PC.
         unused.push_back({key, {"A run on several PCs uses the real network.", {}}, true});
     }

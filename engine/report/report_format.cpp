@@ -141,30 +141,35 @@ std::string speedsText(const std::vector<double>& speeds)
     return commaSeparated(texts);
 }
 
+namespace {
+
+LocalizedText linkValueText(const LinkField& field, double value)
+{
+    switch (field.unit) {
+    case LinkUnit::milliseconds:
+        return {field.words, {formatSignificant(value, 5)}};
+    case LinkUnit::megabitsPerSecond:
+        if (value == 0.0) {
+            return {GOSSIP_TEXT("bandwidth unlimited"), {}};
+        }
+        return {field.words, {formatSignificant(value, 7)}};
+    case LinkUnit::probability:
+    case LinkUnit::shareOfTime:
+        break;
+    }
+    // A loss of a few hundredths of a percent already slows TCP, and must not read as none.
+    return {field.words, {formatSignificant(100.0 * value, 3) + " %"}};
+}
+
+}  // namespace
+
 LocalizedText linkSettingsText(const Intervention& intervention)
 {
     std::vector<LocalizedText> words;
-    // A loss of a few hundredths of a percent already slows TCP, and must not read as none.
-    const auto percent = [](double share) { return formatSignificant(100.0 * share, 3) + " %"; };
-    if (intervention.latencyMs) {
-        words.push_back({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*intervention.latencyMs, 5)}});
-    }
-    if (intervention.jitterMs) {
-        words.push_back({GOSSIP_TEXT("jitter %1 ms"), {formatSignificant(*intervention.jitterMs, 5)}});
-    }
-    if (intervention.bandwidthMbps == 0.0) {
-        words.push_back({GOSSIP_TEXT("bandwidth unlimited"), {}});
-    } else if (intervention.bandwidthMbps) {
-        words.push_back({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*intervention.bandwidthMbps, 7)}});
-    }
-    if (intervention.packetLoss) {
-        words.push_back({GOSSIP_TEXT("packet loss %1"), {percent(*intervention.packetLoss)}});
-    }
-    if (intervention.loss) {
-        words.push_back({GOSSIP_TEXT("dropped messages %1"), {percent(*intervention.loss)}});
-    }
-    if (intervention.dropouts) {
-        words.push_back({GOSSIP_TEXT("dropouts %1"), {percent(*intervention.dropouts)}});
+    for (const LinkField& field : linkFields()) {
+        if (const std::optional<double>& value = intervention.*field.change) {
+            words.push_back(linkValueText(field, *value));
+        }
     }
     if (intervention.pc) {
         words.push_back({GOSSIP_TEXT("PC: %1"), {translatable(pcLabel(*intervention.pc))}});

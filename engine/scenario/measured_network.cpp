@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/measured_network.h"
 
+#include "engine/core/spec/site_conditions.h"
 #include "engine/core/spec/worker_sites.h"
 #include "engine/core/text/format.h"
 #include "engine/scenario/fields.h"
@@ -66,21 +67,20 @@ double pingLossOf(double packetLoss)
 std::string sitesWithLinksOf(const MeasuredNetwork& network, Scenario scenario)
 {
     for (auto& [name, own] : scenario.sites) {
-        own = {.latencyMs = {}, .bandwidthMbps = {}, .packetLoss = {}, .dropouts = {}, .pc = own.pc};
+        own = {{}, own.pc};
     }
     for (const MeasuredSite& site : network.sites) {
         if (workersOfSite(scenario.workers, site.name).empty()) {
             continue;
         }
         SiteSpec& own = scenario.sites[site.name];
-        if (site.roundTripMs) {
-            own.latencyMs = *site.roundTripMs / 2.0;
+        changeLink(own, site.bothWays);
+        if (own.latencyMs) {
+            *own.latencyMs /= 2.0;
         }
-        if (site.pingLoss) {
-            own.packetLoss = std::round(shareOfEachOfTwo(*site.pingLoss) * 1e7) / 1e7;
+        if (own.packetLoss) {
+            own.packetLoss = std::round(shareOfEachOfTwo(*own.packetLoss) * 1e7) / 1e7;
         }
-        own.bandwidthMbps = site.bandwidthMbps;
-        own.dropouts = site.dropouts;
     }
     return fieldValue(scenario, "sites");
 }
@@ -95,22 +95,17 @@ double shareOfEachOfTwo(double share)
 MeasuredNetwork measuredNetworkOf(const Scenario& scenario)
 {
     const WorkersSpec& workers = scenario.workers;
-    MeasuredNetwork network{.roundTripMs = 2.0 * scenario.network.latencyMs,
-                            .pingLoss = pingLossOf(scenario.network.packetLoss),
-                            .bandwidthMbps = scenario.network.bandwidthMbps,
+    MeasuredNetwork network{.bothWays = conditionsOf(scenario),
                             .workers = workers.count,
                             .stepMs =
                                 givesStepTime(workers) ? workers.stepMs : scenario::defaultStepMs(Clock::simulated),
-                            .dropouts = scenario.network.dropouts,
                             .dropoutS = scenario.network.dropoutS};
+    network.bothWays.latencyMs *= 2.0;
+    network.bothWays.packetLoss = pingLossOf(network.bothWays.packetLoss);
     for (const auto& [name, own] : scenario.sites) {
-        MeasuredSite site{.name = name, .bandwidthMbps = own.bandwidthMbps, .dropouts = own.dropouts};
-        if (own.latencyMs) {
-            site.roundTripMs = 2.0 * *own.latencyMs;
-        }
-        if (own.packetLoss) {
-            site.pingLoss = pingLossOf(*own.packetLoss);
-        }
+        MeasuredSite site{name, own};
+        site.bothWays.latencyMs = own.latencyMs.transform([](double oneWayMs) { return 2.0 * oneWayMs; });
+        site.bothWays.packetLoss = own.packetLoss.transform(pingLossOf);
         if (site != MeasuredSite{name}) {
             network.sites.push_back(site);
         }
@@ -120,11 +115,16 @@ MeasuredNetwork measuredNetworkOf(const Scenario& scenario)
 
 Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario, double shortestStepMs)
 {
-    Settings settings = {measuredSetting("network.latency_ms", network.roundTripMs / 2.0),
-                         measuredSetting("network.packet_loss", shareOfEachOfTwo(network.pingLoss)),
-                         measuredSetting("network.bandwidth_mbps", network.bandwidthMbps),
-                         measuredSetting("network.dropouts", network.dropouts),
-                         measuredSetting("network.dropout_s", network.dropoutS)};
+    Link oneWay = network.bothWays;
+    oneWay.latencyMs /= 2.0;
+    oneWay.packetLoss = shareOfEachOfTwo(oneWay.packetLoss);
+    Settings settings;
+    for (const LinkField& field : linkFields()) {
+        if (field.isOfSites()) {
+            settings.push_back(measuredSetting(field.keyOfAllSites(), oneWay.*field.value));
+        }
+    }
+    settings.push_back(measuredSetting("network.dropout_s", network.dropoutS));
     if (const std::string sites = sitesWithLinksOf(network, scenario); sites != fieldValue(scenario, "sites")) {
         settings.push_back("sites=" + sites);
     }

@@ -12,23 +12,18 @@ namespace gossip {
 
 /// The values in which the link of one site differs from its MeasuredNetwork.
 struct MeasuredSite {
-    std::string name;  ///< One of allSites().
-    std::optional<double> roundTripMs = {};
-    std::optional<double> pingLoss = {};
-    std::optional<double> bandwidthMbps = {};
-    std::optional<double> dropouts = {};
+    std::string name;          ///< One of allSites().
+    LinkChange bothWays = {};  ///< See MeasuredNetwork::bothWays.
 
     bool operator==(const MeasuredSite&) const = default;
 };
 
 /// A real network and its workers. What `ping` prints covers both directions, whereas a scenario's keys cover one.
 struct MeasuredNetwork {
-    double roundTripMs = 0.0;
-    double pingLoss = 0.0;       ///< The fraction of pings without an answer, from 0 to 1.
-    double bandwidthMbps = 0.0;  ///< See NetworkSpec::bandwidthMbps.
+    Link bothWays =
+        {};  ///< Its latency is the round trip, and its packet loss the fraction of pings without an answer.
     int workers = 1;
-    double stepMs = 0.0;    ///< The duration of one training step.
-    double dropouts = 0.0;  ///< See NetworkSpec::dropouts, as for the next.
+    double stepMs = 0.0;  ///< The duration of one training step.
     double dropoutS = NetworkSpec().dropoutS;
     std::vector<MeasuredSite> sites = {};
 

@@ -205,10 +205,7 @@ Result<void> checkDistributed(const Scenario& s)
     if (s.workers.count > kMaxDistributedWorkers) {
         return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }
-    const NetworkSpec& network = s.network;
-    const bool delays = network.latencyMs + network.jitterMs + network.bandwidthMbps + network.serverMs > 0.0;
-    const bool loses = network.packetLoss + network.loss > 0.0;
-    if (delays || loses) {
+    if (Link(s.network) != Link{.dropouts = s.network.dropouts} || s.network.serverMs > 0.0) {
         return error(GOSSIP_TEXT("network: a run on multiple PCs uses the real network; set latency, jitter, "
                                  "bandwidth, loss and server time to 0"));
     }

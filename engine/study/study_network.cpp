@@ -34,10 +34,10 @@ void measuredSiteFields(JsonArchive& json, MeasuredSite& site)
         json.require(key, !value || (*value >= 0.0 && *value <= maximum));
     };
     json.field("name", site.name);
-    boundedField("round_trip_ms", site.roundTripMs, kMaxStudyNetworkValue);
-    boundedField("ping_loss", site.pingLoss, 1.0);
-    boundedField("bandwidth_mbps", site.bandwidthMbps, kMaxStudyNetworkValue);
-    boundedField("dropouts", site.dropouts, kMaxFaultShare);
+    boundedField("round_trip_ms", site.bothWays.latencyMs, kMaxStudyNetworkValue);
+    boundedField("ping_loss", site.bothWays.packetLoss, 1.0);
+    boundedField("bandwidth_mbps", site.bothWays.bandwidthMbps, kMaxStudyNetworkValue);
+    boundedField("dropouts", site.bothWays.dropouts, kMaxFaultShare);
 }
 
 void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
@@ -47,15 +47,16 @@ void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
         json.require(key, value >= 0.0 && value <= maximum);
     };
     json.derived("schema_version", kStudyNetworkVersion);
-    boundedField("round_trip_ms", network.measured.roundTripMs, kMaxStudyNetworkValue);
-    boundedField("ping_loss", network.measured.pingLoss, 1.0);
-    boundedField("bandwidth_mbps", network.measured.bandwidthMbps, kMaxStudyNetworkValue);
+    boundedField("round_trip_ms", network.measured.bothWays.latencyMs, kMaxStudyNetworkValue);
+    boundedField("ping_loss", network.measured.bothWays.packetLoss, 1.0);
+    boundedField("bandwidth_mbps", network.measured.bothWays.bandwidthMbps, kMaxStudyNetworkValue);
     boundedField("step_ms", network.measured.stepMs, kMaxStudyNetworkValue);
     boundedField("training_s", network.trainingS, kMaxStudyNetworkValue);
     boundedField("step_with_waits_ms", network.stepMs, kMaxStudyNetworkValue);
     json.field("workers", network.measured.workers);
-    json.optionalField("dropouts", network.measured.dropouts);
-    json.require("dropouts", network.measured.dropouts >= 0.0 && network.measured.dropouts <= kMaxFaultShare);
+    json.optionalField("dropouts", network.measured.bothWays.dropouts);
+    json.require("dropouts",
+                 network.measured.bothWays.dropouts >= 0.0 && network.measured.bothWays.dropouts <= kMaxFaultShare);
     json.optionalField("dropout_s", network.measured.dropoutS);
     json.require("dropout_s", network.measured.dropoutS > 0.0);
     json.optionalField("sites", network.measured.sites, measuredSiteFields);

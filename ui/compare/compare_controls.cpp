@@ -72,7 +72,7 @@ QStringList siteConditionLines(const Scenario& scenario)
 {
     constexpr qsizetype kMaxLines = 3;
     const SiteConditions all = gossip::conditionsOf(scenario);
-    QStringList lines = {engineText(conditionsLabel({.dropouts = all.dropouts, .pc = all.pc}))};
+    QStringList lines = {engineText(conditionsLabel({{.dropouts = all.dropouts}, all.pc}))};
     for (const auto& [site, own] : scenario.sites) {
         if (const LocalizedText label = conditionsLabel(gossip::conditionsOf(scenario, site), all);
             !label.text.empty()) {

@@ -40,8 +40,11 @@ ConditionControls::ConditionControls(LabSession& lab, QWidget* parent)
     }
     m_link->setPlaceholderText(tr("Own"));
     addChoice(tr("Link"), m_link, [this](const QVariant& kind) {
-        const SiteConditions& link = linkKinds().at(kind.toUInt()).typical;
-        set({link.latencyMs, link.bandwidthMbps, link.packetLoss, link.dropouts, std::nullopt});
+        const Link& link = linkKinds().at(kind.toUInt()).typical;
+        set({{.latencyMs = link.latencyMs,
+              .bandwidthMbps = link.bandwidthMbps,
+              .packetLoss = link.packetLoss,
+              .dropouts = link.dropouts}});
     });
 
     const auto makeSlider = [](const QString& name, std::vector<double> values, QString (*format)(double)) {
@@ -168,8 +171,7 @@ void ConditionControls::refresh()
     const auto isSetAtAnySite = [&](const auto& isSet) {
         return m_site.empty() && std::ranges::any_of(next.sites, [&](const auto& site) { return isSet(site.second); });
     };
-    const bool haveOwnLinks = isSetAtAnySite(
-        [](const SiteSpec& own) { return own.latencyMs || own.bandwidthMbps || own.packetLoss || own.dropouts; });
+    const bool haveOwnLinks = isSetAtAnySite([](const LinkChange& own) { return own != LinkChange(); });
     const bool haveOwnPcs = isSetAtAnySite([](const SiteSpec& own) { return own.pc.has_value(); });
     m_link->setPlaceholderText(haveOwnLinks ? tr("Differs by site") : tr("Own"));
     if (haveOwnLinks) {

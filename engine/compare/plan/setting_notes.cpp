@@ -47,15 +47,11 @@ bool setsKey(const Intervention& intervention, const std::string& key)
     if (!isSetting(intervention) || !intervention.workers.empty() || intervention.site != site) {
         return false;
     }
-    const std::map<std::string, bool> isSet{
-        {scenario::kProbabilityKey, intervention.kind == InterventionKind::probability},
-        {"network.latency_ms", intervention.latencyMs.has_value()},
-        {"network.jitter_ms", intervention.jitterMs.has_value()},
-        {"network.bandwidth_mbps", intervention.bandwidthMbps.has_value()},
-        {"network.packet_loss", intervention.packetLoss.has_value()},
-        {"network.loss", intervention.loss.has_value()},
-        {"network.dropouts", intervention.dropouts.has_value()},
-        {"pc.kind", intervention.pc.has_value()}};
+    std::map<std::string, bool> isSet{{scenario::kProbabilityKey, intervention.kind == InterventionKind::probability},
+                                      {"pc.kind", intervention.pc.has_value()}};
+    for (const LinkField& field : linkFields()) {
+        isSet[field.keyOfAllSites()] = (intervention.*field.change).has_value();
+    }
     const auto found = isSet.find(ofSite ? ofSite->general->info.path : key);
     return found != isSet.end() && found->second;
 }

@@ -88,7 +88,7 @@ NetworkSpec meanLinkOf(const Scenario& scenario)
     double attempts = 0.0;
     for (int from = hasServer ? scenario.workers.count : 0; from < links.replicaCount(); ++from) {
         for (int to = 0; to < from; ++to) {
-            if (const NetworkSpec link = links.link(from, to); !link.losesEverything()) {
+            if (const Link link = links.link(from, to); !link.losesEverything()) {
                 count += 1.0;
                 attempts += 1.0 / (1.0 - link.packetLoss);
             }

@@ -106,17 +106,15 @@ ObjectFields<Intervention> interventionKeysOf(InterventionField field, const Int
         return {{"groups", &Intervention::groups, scope.sides}};
     case InterventionField::site:
         return {{"site", &Intervention::site, scope.site}};
-    case InterventionField::randomFaults:
-        return {{"dropouts", &Intervention::dropouts, optionalOf(faultShareFormat())},
-                {"pc", &Intervention::pc, optionalOf(enumOf<PcKind>())}};
+    case InterventionField::siteSettings: {
+        auto keys = linkKeys<Intervention>([](const LinkField& each) { return each.scope == LinkScope::site; });
+        keys.emplace_back("pc", &Intervention::pc, optionalOf(enumOf<PcKind>()));
+        return keys;
+    }
     case InterventionField::factor:
         return {{"factor", &Intervention::factor, numberIn<double>(1, kMaxSlowdownFactor)}};
     case InterventionField::linkSettings:
-        return {{"latency_ms", &Intervention::latencyMs, optionalOf(numberIn<double>(0, kMaxDelayMs))},
-                {"jitter_ms", &Intervention::jitterMs, optionalOf(numberIn<double>(0, kMaxDelayMs))},
-                {"bandwidth_mbps", &Intervention::bandwidthMbps, optionalOf<double>({readBandwidth})},
-                {"packet_loss", &Intervention::packetLoss, optionalOf(numberIn<double>(0, 1))},
-                {"loss", &Intervention::loss, optionalOf(numberIn<double>(0, 1))}};
+        return linkKeys<Intervention>([](const LinkField& each) { return each.scope != LinkScope::site; });
     case InterventionField::probability:
         return {{"probability", &Intervention::probability, numberIn<double>(0, 1)}};
     case InterventionField::mode:
@@ -181,9 +179,7 @@ Result<Intervention> readIntervention(const Json& json, const std::string& path,
     if (info.takes(InterventionField::direction)) {
         GOSSIP_TRY(requireFaultyLink(intervention, path));
     }
-    const bool hasLinkSetting = intervention.latencyMs || intervention.jitterMs || intervention.bandwidthMbps ||
-                                intervention.packetLoss || intervention.loss || intervention.dropouts ||
-                                intervention.pc;
+    const bool hasLinkSetting = SiteSpec(intervention) != SiteSpec();
     if (info.takes(InterventionField::linkSettings) && !hasLinkSetting) {
         return error(
             GOSSIP_TEXT(
@@ -265,6 +261,21 @@ Result<double> readBandwidth(const Json& json, const std::string& path)
                      {path, formatForError(json), formatForError(kMin), formatForError(kMax)});
     }
     return bandwidth;
+}
+
+ValueFormat<double> linkValueFormat(LinkUnit unit)
+{
+    switch (unit) {
+    case LinkUnit::milliseconds:
+        return numberIn<double>(0, kMaxDelayMs);
+    case LinkUnit::megabitsPerSecond:
+        return {readBandwidth};
+    case LinkUnit::probability:
+        return numberIn<double>(0, 1);
+    case LinkUnit::shareOfTime:
+        break;
+    }
+    return faultShareFormat();
 }
 
 ValueFormat<std::vector<Intervention>> interventionsFormat(const WorkersSpec& workers)

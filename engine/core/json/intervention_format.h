@@ -31,4 +31,19 @@ Result<void> requireSite(const WorkersSpec& workers, const std::string& name, co
 /// time.
 Result<double> readBandwidth(const Json& json, const std::string& path);
 
+ValueFormat<double> linkValueFormat(LinkUnit unit);
+
+/// Returns the keys of those linkFields() that \p isWanted selects, for a struct that is a LinkChange.
+template <class Struct>
+ObjectFields<Struct> linkKeys(bool (*isWanted)(const LinkField&))
+{
+    ObjectFields<Struct> keys;
+    for (const LinkField& field : linkFields()) {
+        if (isWanted(field)) {
+            keys.emplace_back(field.key, field.change, optionalOf(linkValueFormat(field.unit)));
+        }
+    }
+    return keys;
+}
+
 }  // namespace gossip

@@ -213,8 +213,9 @@ ValueFormat<Map> mapOf(const ValueFormat<T>& entry, std::size_t maxNameLength)
 /// One key of an object that stands for a \p Struct.
 template <class Struct>
 struct ObjectField {
-    template <class T>
-    ObjectField(std::string name, T Struct::*member, const ValueFormat<T>& format)
+    /// \tparam Owner  Struct, or one of its bases.
+    template <class T, class Owner>
+    ObjectField(std::string name, T Owner::*member, const ValueFormat<T>& format)
         : key(std::move(name)),
           read([member, format](const Json& json, const std::string& path, Struct& object) -> Result<void> {
               GOSSIP_TRY_ASSIGN(T value, format.read(json, path));

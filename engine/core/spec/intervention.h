@@ -37,8 +37,9 @@ inline constexpr int kNoReplica = -2;
 
 /// A change to a run in progress: a fault, the recovery from one, or a new setting such as the gossip probability. It
 /// is an entry of the scenario's timeline, or made by hand. In that case, `atS` is the time at which it took effect.
-/// InterventionKindInfo says which of the other members a kind uses.
-struct Intervention {
+/// InterventionKindInfo says which of the other members a kind uses. The inherited ones are for `link`, `network` and
+/// `site`, and `pc` for the last two.
+struct Intervention : SiteSpec {
     double atS = 0.0;
     InterventionKind kind = InterventionKind::crash;
     std::optional<double> forS;  ///< Duration after which the intervention ends automatically.
@@ -49,21 +50,12 @@ struct Intervention {
     int to = kNoReplica;
     /// For `partition`: the sets of workers that stay connected. Unlisted workers form one more set.
     std::vector<std::vector<int>> groups;
-    double factor = 1.0;              ///< For `slow`: the slowdown factor; 1 restores normal speed.
-    std::optional<double> latencyMs;  ///< For `link`, `network` and `site`: only the values that are set are changed.
-    std::optional<double> jitterMs;
-    std::optional<double> bandwidthMbps;
-    std::optional<double> packetLoss;
-    std::optional<double> loss;
+    double factor = 1.0;       ///< For `slow`: the slowdown factor; 1 restores normal speed.
     double probability = 0.0;  ///< For `probability`: the new exchange probability.
     CorruptMode mode = CorruptMode::nan;
-    std::string site = {};                ///< For `site`: one of the names of allSites().
-    std::optional<double> dropouts = {};  ///< For `network` and `site`, like the next.
-    std::optional<PcKind> pc = {};
+    std::string site = {};  ///< For `site`: one of the names of allSites().
     bool isRandom = false;  ///< True if it follows from the seed, and so belongs to no schedule; see nextRandomFault().
 
-    /// Returns true if its link settings let no message through.
-    [[nodiscard]] bool cutsLinks() const { return packetLoss >= 1.0 || loss >= 1.0; }
     bool operator==(const Intervention&) const = default;
 };
 

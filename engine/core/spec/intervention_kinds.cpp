@@ -73,7 +73,7 @@ const std::vector<InterventionKindInfo>& interventionKinds()
         {.kind = InterventionKind::network,
          .name = "network",
          .target = InterventionTarget::links,
-         .optional = {InterventionField::linkSettings, InterventionField::randomFaults, InterventionField::duration},
+         .optional = {InterventionField::linkSettings, InterventionField::siteSettings, InterventionField::duration},
          .texts = {.label = GOSSIP_TEXT("Change network conditions"),
                    .mark = GOSSIP_TEXT("Network changed"),
                    .band = GOSSIP_TEXT("Network fault"),
@@ -114,7 +114,7 @@ const std::vector<InterventionKindInfo>& interventionKinds()
          .name = "site",
          .target = InterventionTarget::links,
          .required = {InterventionField::site},
-         .optional = {InterventionField::linkSettings, InterventionField::randomFaults, InterventionField::duration},
+         .optional = {InterventionField::linkSettings, InterventionField::siteSettings, InterventionField::duration},
          .texts = {.label = GOSSIP_TEXT("Change a site’s link or PC"),
                    .mark = GOSSIP_TEXT("%1 changed"),
                    .band = GOSSIP_TEXT("Changed: %1"),
@@ -126,7 +126,7 @@ const std::vector<InterventionKindInfo>& interventionKinds()
 InterventionTexts interventionTextsOf(const Intervention& intervention)
 {
     InterventionTexts texts = interventionKindInfo(intervention.kind).texts;
-    const bool isCut = intervention.cutsLinks();
+    const bool isCut = intervention.losesEverything();
     if (intervention.kind == InterventionKind::slow && isRecovery(intervention)) {
         texts.mark = GOSSIP_TEXT("%1 at normal speed");
         texts.began = GOSSIP_TEXT("Back to normal speed");

@@ -19,8 +19,8 @@ enum class InterventionField {
     groups,
     site,
     factor,
-    linkSettings,  ///< Latency, jitter, bandwidth and both kinds of loss, of which at least one must be set.
-    randomFaults,  ///< `dropouts` and `pc`, each of which also counts as a link setting that is set.
+    linkSettings,  ///< The values that a single link can have. At least one of these or the next must be set.
+    siteSettings,  ///< Those that only a site can have, and `pc`.
     probability,
     mode,
     duration  ///< `forS`. A kind without it cannot be timed.

@@ -13,13 +13,9 @@ namespace gossip {
 inline Intervention changeOfSite(const std::string& site, const SiteSpec& values)
 {
     Intervention change;
+    static_cast<SiteSpec&>(change) = values;
     change.kind = site.empty() ? InterventionKind::network : InterventionKind::site;
     change.site = site;
-    change.latencyMs = values.latencyMs;
-    change.bandwidthMbps = values.bandwidthMbps;
-    change.packetLoss = values.packetLoss;
-    change.dropouts = values.dropouts;
-    change.pc = values.pc;
     return change;
 }
 

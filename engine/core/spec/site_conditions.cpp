@@ -11,13 +11,13 @@ namespace gossip {
 
 namespace {
 
-bool hasSameLinkSpeed(const SiteConditions& a, const SiteConditions& b)
+bool hasSameLinkSpeed(const Link& a, const Link& b)
 {
     return a.latencyMs == b.latencyMs && a.bandwidthMbps == b.bandwidthMbps && a.packetLoss == b.packetLoss;
 }
 
 /// Names the kind of the link, or else those of its values that differ from \p usual.
-std::vector<LocalizedText> linkWords(const SiteConditions& link, const SiteConditions& usual)
+std::vector<LocalizedText> linkWords(const Link& link, const Link& usual)
 {
     if (hasSameLinkSpeed(link, usual)) {
         return {};
@@ -50,18 +50,23 @@ bool anySiteOrFault(const Scenario& scenario, const auto& holds)
 
 }  // namespace
 
-SiteConditions conditionsOf(const NetworkSpec& link, PcKind pc)
+SiteConditions conditionsOf(const Link& link, PcKind pc)
 {
-    return {link.latencyMs, link.bandwidthMbps, link.packetLoss, link.dropouts, pc};
+    SiteConditions conditions{{}, pc};
+    for (const LinkField& field : linkFields()) {
+        if (field.isOfSites()) {
+            conditions.*field.value = link.*field.value;
+        }
+    }
+    return conditions;
 }
 
 SiteConditions conditionsOf(const Scenario& scenario, const std::string& site)
 {
     const SiteSpec own = scenario.sites.contains(site) ? scenario.sites.at(site) : SiteSpec();
-    const NetworkSpec& all = scenario.network;
-    return {own.latencyMs.value_or(all.latencyMs), own.bandwidthMbps.value_or(all.bandwidthMbps),
-            own.packetLoss.value_or(all.packetLoss), own.dropouts.value_or(all.dropouts),
-            own.pc.value_or(scenario.pc.kind)};
+    Link link = scenario.network;
+    changeLink(link, own);
+    return conditionsOf(link, own.pc.value_or(scenario.pc.kind));
 }
 
 const std::vector<LinkKind>& linkKinds()
@@ -75,10 +80,10 @@ const std::vector<LinkKind>& linkKinds()
     return kinds;
 }
 
-const LinkKind* linkKindOf(const SiteConditions& conditions)
+const LinkKind* linkKindOf(const Link& link)
 {
-    const auto kind = std::ranges::find_if(
-        linkKinds(), [&](const LinkKind& each) { return hasSameLinkSpeed(each.typical, conditions); });
+    const auto kind =
+        std::ranges::find_if(linkKinds(), [&](const LinkKind& each) { return hasSameLinkSpeed(each.typical, link); });
     return kind == linkKinds().end() ? nullptr : &*kind;
 }
 

@@ -11,28 +11,25 @@
 namespace gossip {
 
 /// The values of a SiteSpec, with those that it leaves to `network` and `pc` filled in.
-struct SiteConditions {
-    double latencyMs = 0.0;
-    double bandwidthMbps = 0.0;
-    double packetLoss = 0.0;
-    double dropouts = 0.0;
+struct SiteConditions : Link {
     PcKind pc = PcKind::alwaysOn;
 
     bool operator==(const SiteConditions&) const = default;
 };
 
-SiteConditions conditionsOf(const NetworkSpec& link, PcKind pc);
+/// Returns those values of \p link that a site can have of its own, with \p pc.
+SiteConditions conditionsOf(const Link& link, PcKind pc);
 /// Returns what \p site has when a run of \p scenario starts. An empty name stands for all sites.
 SiteConditions conditionsOf(const Scenario& scenario, const std::string& site = {});
 
 /// A kind of link, with values that are typical of it. They are assumptions, which the manual lists.
 struct LinkKind {
     const char* label = "";  ///< Marked with GOSSIP_TEXT.
-    SiteConditions typical;  ///< Its `pc` has no meaning.
+    Link typical;
 };
 const std::vector<LinkKind>& linkKinds();
-/// Returns the kind with the latency, the bandwidth and the packet loss of \p conditions, or null.
-const LinkKind* linkKindOf(const SiteConditions& conditions);
+/// Returns the kind with the latency, the bandwidth and the packet loss of \p link, or null.
+const LinkKind* linkKindOf(const Link& link);
 const char* pcLabel(PcKind pc);  ///< Marked with GOSSIP_TEXT.
 
 /// Returns a few words on how \p conditions differ from \p usual, such as "Mobile, dropouts 10 %", or an empty text.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/link.h"
+
 #include <optional>
 
 /// The `pc` and `sites` sections of a scenario: how the PCs behave, and what a site has of its own.
@@ -20,17 +22,10 @@ struct PcSpec {
 };
 
 /// The link and the PC of one site (`sites`). What is unset follows `network` and `pc`.
-struct SiteSpec {
-    std::optional<double> latencyMs;
-    std::optional<double> bandwidthMbps;
-    std::optional<double> packetLoss;
-    std::optional<double> dropouts;
-    std::optional<PcKind> pc;
+struct SiteSpec : LinkChange {
+    std::optional<PcKind> pc = {};
 
     bool operator==(const SiteSpec&) const = default;
 };
-
-/// The largest share of the time for which a link or a PC can fail at random.
-inline constexpr double kMaxFaultShare = 0.9;
 
 }  // namespace gossip

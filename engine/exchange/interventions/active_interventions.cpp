@@ -17,36 +17,18 @@ namespace gossip {
 
 namespace {
 
-/// A link setting as a member of Intervention, which may override it, and of NetworkSpec.
-struct LinkField {
-    std::optional<double> Intervention::*inFault;
-    double NetworkSpec::*inSpec;
-};
-
-/// The fields in the order of ActiveInterventions::LinkSettings.
-constexpr std::array<LinkField, 6> kLinkFields = {{{&Intervention::dropouts, &NetworkSpec::dropouts},
-                                                   {&Intervention::latencyMs, &NetworkSpec::latencyMs},
-                                                   {&Intervention::jitterMs, &NetworkSpec::jitterMs},
-                                                   {&Intervention::bandwidthMbps, &NetworkSpec::bandwidthMbps},
-                                                   {&Intervention::packetLoss, &NetworkSpec::packetLoss},
-                                                   {&Intervention::loss, &NetworkSpec::loss}}};
-
-bool changesLinkSettings(const Intervention& intervention, const NetworkSpec& spec)
+bool changesLinkSettings(const Intervention& intervention, const Link& link)
 {
-    return std::ranges::any_of(kLinkFields, [&](const LinkField& field) {
-        const std::optional<double>& given = intervention.*field.inFault;
-        return given && *given != spec.*field.inSpec;
-    });
+    Link changed = link;
+    changeLink(changed, intervention);
+    return changed != link;
 }
 
 /// Returns true if \p later specifies every link setting that \p before does.
 bool coversLinkSettings(const Intervention& later, const Intervention& before)
 {
-    return std::ranges::all_of(kLinkFields,
-                               [&](const LinkField& field) {
-                                   return (later.*field.inFault).has_value() || !(before.*field.inFault).has_value();
-                               }) &&
-           (later.pc || !before.pc);
+    const auto isCovered = [&](const LinkField& field) { return later.*field.change || !(before.*field.change); };
+    return std::ranges::all_of(linkFields(), isCovered) && (later.pc || !before.pc);
 }
 
 bool affectsLinks(InterventionKind kind)
@@ -396,7 +378,8 @@ void ActiveInterventions::refresh()
         m_activeIndices.push_back(place);
         overlay(m_all[place]);
     }
-    m_globalSpec = networkWith(m_network, m_globalOverrides);
+    m_globalSpec = m_network;
+    changeLink(m_globalSpec, m_globalOverrides.values);
     applySiteSettings();
 }
 
@@ -411,13 +394,18 @@ void ActiveInterventions::applySiteSettings()
     m_worstSiteLink = m_globalSpec;
     std::vector<bool> hasOwn(m_sites.empty() ? 0 : m_replicas.size(), false);
     for (const auto& [site, own] : m_sites) {
-        const NetworkSpec link = networkWith(m_globalSpec, own.link);
+        Link link = m_globalSpec;
+        changeLink(link, own);
         const PcKind pc = own.pc.value_or(m_globalPc);
-        m_worstSiteLink = worseOf(m_worstSiteLink, link);
+        takeWorse(m_worstSiteLink, link);
         for (const int worker : m_scenarioSites->workers.at(site)) {
-            const bool holdsSeveral = hasOwn[std::size_t(worker)];
-            at(worker).link = holdsSeveral ? worseOf(at(worker).link, link) : link;
-            at(worker).pc = holdsSeveral ? std::max(at(worker).pc, pc) : pc;
+            if (hasOwn[std::size_t(worker)]) {
+                takeWorse(at(worker).link, link);
+                at(worker).pc = std::max(at(worker).pc, pc);
+            } else {
+                at(worker).link = link;
+                at(worker).pc = pc;
+            }
             hasOwn[std::size_t(worker)] = true;
         }
     }
@@ -467,7 +455,7 @@ void ActiveInterventions::overlay(const InterventionInstance& instance)
         overrideSettings(m_globalOverrides, intervention);
         m_globalPc = intervention.pc.value_or(m_globalPc);
         for (auto& [site, own] : m_sites) {
-            overrideSettings(own.link, intervention);
+            changeLink(own, intervention);
             own.pc = intervention.pc ? intervention.pc : own.pc;
         }
         break;
@@ -508,8 +496,8 @@ void ActiveInterventions::applySiteChange(const Intervention& change)
     if (!m_scenarioSites->workers.contains(change.site)) {  // Only a damaged checkpoint names an unknown site.
         return;
     }
-    SiteSettings& own = m_sites[change.site];
-    overrideSettings(own.link, change);
+    SiteSpec& own = m_sites[change.site];
+    changeLink(own, change);
     if (change.pc) {
         own.pc = change.pc;
     }
@@ -520,7 +508,7 @@ void ActiveInterventions::applyLinkFault(const Intervention& intervention)
 {
     if (intervention.workers.empty()) {
         overrideSettings(m_links[keyOf(replicaOf(intervention.from), replicaOf(intervention.to))], intervention);
-        m_hasCutBetweenPair |= intervention.cutsLinks();
+        m_hasCutBetweenPair |= intervention.losesEverything();
     }
     for (const int worker : intervention.workers) {
         overrideSettings(m_links[keyOf(replicaOf(worker), kAnyReplica)], intervention);
@@ -569,32 +557,36 @@ double ActiveInterventions::highestProbability() const
     return highest;
 }
 
-/// Overwrites the settings that \p intervention specifies. It must be the latest entry in m_activeIndices,
-/// unless it stands for the scenario's own values of a site.
+/// Overwrites the settings that \p intervention specifies. It must be the latest entry in m_activeIndices.
 void ActiveInterventions::overrideSettings(LinkSettings& settings, const Intervention& intervention) const
 {
-    for (std::size_t i = 0; i < settings.size(); ++i) {
-        if (const std::optional<double>& given = intervention.*kLinkFields[i].inFault) {
-            settings[i] = {.precedence = std::max<std::size_t>(1, m_activeIndices.size()), .value = *given};
+    changeLink(settings.values, intervention);
+    for (const LinkField& field : linkFields()) {
+        if (intervention.*field.change) {
+            settings.precedence.*field.value = double(m_activeIndices.size());
         }
     }
 }
 
-NetworkSpec ActiveInterventions::link(int from, int to) const
+Link ActiveInterventions::link(int from, int to) const
 {
+    Link path = m_globalSpec;
     // The link from a replica to itself stands for its uplink.
-    const bool leavesSite = !m_sites.empty() && (from == to || firstOfSite(from) != firstOfSite(to));
-    const NetworkSpec spec = leavesSite ? worseOf(at(from).link, at(to).link) : m_globalSpec;
-    if (m_links.empty()) {
-        return spec;
+    if (!m_sites.empty() && (from == to || firstOfSite(from) != firstOfSite(to))) {
+        path = at(from).link;
+        takeWorse(path, at(to).link);
     }
-    LinkSettings faults = overridesOf(from, to);
-    for (std::size_t i = 0; i < faults.size(); ++i) {
-        if (faults[i].precedence == m_globalOverrides[i].precedence) {
-            faults[i] = {};  // The sites have already had their say about this value.
+    if (m_links.empty()) {
+        return path;
+    }
+    const LinkSettings faults = overridesOf(from, to);
+    for (const LinkField& field : linkFields()) {
+        // The sites have already had their say about a value that is set for all of them.
+        if (faults.precedence.*field.value > m_globalOverrides.precedence.*field.value) {
+            path.*field.value = *(faults.values.*field.change);
         }
     }
-    return networkWith(spec, faults);
+    return path;
 }
 
 double ActiveInterventions::cutSinceS(int a, int b) const
@@ -603,16 +595,17 @@ double ActiveInterventions::cutSinceS(int a, int b) const
     if (!link(a, b).losesEverything() && !link(b, a).losesEverything()) {
         return sinceS;
     }
-    for (const LinkSettings& settings : {overridesOf(a, b), overridesOf(b, a)}) {
-        for (const LinkSetting& loss : std::span(settings).last<2>()) {
-            if (loss.precedence > 0 && loss.value >= 1.0) {
-                sinceS = std::min(sinceS, m_all[m_activeIndices[loss.precedence - 1]].intervention.atS);
+    for (const auto& [values, precedence] : {overridesOf(a, b), overridesOf(b, a)}) {
+        for (const auto& [loss, place] :
+             {std::pair(values.packetLoss, precedence.packetLoss), std::pair(values.loss, precedence.loss)}) {
+            if (loss >= 1.0) {
+                sinceS = std::min(sinceS, m_all[m_activeIndices[std::size_t(place) - 1]].intervention.atS);
             }
         }
     }
     for (const std::size_t place : m_activeIndices) {
         const Intervention& fault = m_all[place].intervention;
-        if (fault.kind == InterventionKind::site && fault.cutsLinks() && m_sites.contains(fault.site)) {
+        if (fault.kind == InterventionKind::site && fault.losesEverything() && m_sites.contains(fault.site)) {
             const std::vector<int>& workers = m_scenarioSites->workers.at(fault.site);
             sinceS = std::ranges::contains(workers, a) || std::ranges::contains(workers, b)
                          ? std::min(sinceS, fault.atS)
@@ -632,23 +625,14 @@ ActiveInterventions::LinkSettings ActiveInterventions::overridesOf(int from, int
             continue;
         }
         const LinkSettings& overrides = found->second;
-        for (std::size_t i = 0; i < latest.size(); ++i) {
-            if (overrides[i].precedence > latest[i].precedence) {
-                latest[i] = overrides[i];
+        for (const LinkField& field : linkFields()) {
+            if (overrides.precedence.*field.value > latest.precedence.*field.value) {
+                latest.precedence.*field.value = overrides.precedence.*field.value;
+                latest.values.*field.change = overrides.values.*field.change;
             }
         }
     }
     return latest;
-}
-
-NetworkSpec ActiveInterventions::networkWith(NetworkSpec spec, const LinkSettings& settings)
-{
-    for (std::size_t i = 0; i < settings.size(); ++i) {
-        if (settings[i].precedence > 0) {
-            spec.*kLinkFields[i].inSpec = settings[i].value;
-        }
-    }
-    return spec;
 }
 
 bool ActiveInterventions::isPartitioned() const

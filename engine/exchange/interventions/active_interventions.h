@@ -123,7 +123,7 @@ public:
         return at(a).dropout == at(b).dropout ? Silence() : at(a).silence.joinedWith(at(b).silence);
     }
     /// Returns the current settings of the link from \p from to \p to.
-    [[nodiscard]] NetworkSpec link(int from, int to) const;
+    [[nodiscard]] Link link(int from, int to) const;
     /// Returns each replica's side of the network partition, with the server last. All are 0 if there is no partition.
     [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
     [[nodiscard]] bool isPartitioned() const;
@@ -160,7 +160,7 @@ private:
         double probability = 0.0;
         std::optional<CorruptMode> corruption;
         bool isDown = false;
-        NetworkSpec link;  ///< That of its site, like the next.
+        Link link;  ///< That of its site, like the next.
         PcKind pc = PcKind::alwaysOn;
         std::uint64_t dropout = 0;  ///< The ID of the latest active dropout, or 0.
         Silence silence;
@@ -170,19 +170,11 @@ private:
         return m_replicas[std::size_t(replicaOf(replica))];
     }
     [[nodiscard]] ReplicaInterventions& at(int replica) { return m_replicas[std::size_t(replicaOf(replica))]; }
-    /// One link setting, as an intervention overrides it.
-    struct LinkSetting {
-        /// The 1-based position among the active interventions of the one that set it, or 0 if the scenario's value
-        /// applies.
-        std::size_t precedence = 0;
-        double value = 0.0;
-    };
-    using LinkSettings =
-        std::array<LinkSetting, 6>;  ///< Dropouts, latency, jitter, bandwidth, packet loss, message loss.
-    /// What one site has of its own.
-    struct SiteSettings {
-        LinkSettings link{};
-        std::optional<PcKind> pc;
+    /// The values that interventions have given to a link.
+    struct LinkSettings {
+        LinkChange values;
+        /// For each value, the 1-based position among the active interventions of the one that set it, or else 0.
+        Link precedence;
     };
     static constexpr int kAnyReplica = -1;
     /// Returns the map key of one link or, if \p to is kAnyReplica, of all links to and from a replica.
@@ -195,7 +187,6 @@ private:
     [[nodiscard]] bool exists(int id) const;
     void overrideSettings(LinkSettings& settings, const Intervention& intervention) const;
     [[nodiscard]] LinkSettings overridesOf(int from, int to) const;
-    [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Intervention& intervention) const;
     [[nodiscard]] bool overlapsTimedIntervention(const Intervention& intervention) const;
     [[nodiscard]] bool changesAnyLink(const Intervention& intervention) const;
@@ -234,7 +225,7 @@ private:
     LinkSettings m_globalOverrides{};
     NetworkSpec m_globalSpec;  ///< m_network with m_globalOverrides applied.
     PcKind m_globalPc = PcKind::alwaysOn;
-    std::map<std::string, SiteSettings> m_sites;
+    std::map<std::string, SiteSpec> m_sites;  ///< What each site has of its own.
     NetworkSpec m_worstSiteLink;
     bool m_hasDropouts = false;
     /// Overrides for individual links and replicas, keyed by keyOf().

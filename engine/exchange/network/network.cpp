@@ -17,7 +17,7 @@ constexpr double kUplinkBufferBytes = 64e6;
 
 // Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's draws.
 
-bool drawLoss(const NetworkSpec& link, RandomStream& random)
+bool drawLoss(const Link& link, RandomStream& random)
 {
     if (link.loss > 0.0) {
         return random.uniform() < link.loss;
@@ -26,7 +26,7 @@ bool drawLoss(const NetworkSpec& link, RandomStream& random)
     return false;
 }
 
-double drawJitterS(const NetworkSpec& link, RandomStream& random)
+double drawJitterS(const Link& link, RandomStream& random)
 {
     if (link.jitterMs > 0.0) {
         return std::abs(random.normal()) * link.jitterMs * 1e-3;
@@ -35,13 +35,13 @@ double drawJitterS(const NetworkSpec& link, RandomStream& random)
     return 0.0;
 }
 
-bool isInstant(const NetworkSpec& link)
+bool isInstant(const Link& link)
 {
     return link.latencyMs == 0.0 && link.jitterMs == 0.0 && link.bandwidthMbps == 0.0 && link.packetLoss == 0.0;
 }
 
 /// Returns the traffic of the last \p bytes of a message of \p wholeBytes, without its times.
-Crossing trafficOf(const NetworkSpec& link, std::size_t wholeBytes, double bytes)
+Crossing trafficOf(const Link& link, std::size_t wholeBytes, double bytes)
 {
     const auto payloadBytes = double(wholeBytes - std::min(wholeBytes, kHeaderBytes));
     const double share = bytes < double(wholeBytes) ? bytes / double(wholeBytes) : 1.0;
@@ -102,7 +102,7 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
 Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
 {
     const Lock lock(m_mutex);
-    const NetworkSpec link = m_activeInterventions->link(from, to);
+    const Link link = m_activeInterventions->link(from, to);
     ReplicaLinks& sender = m_replicas[std::size_t(from)];
     const bool isDropped = drawLoss(link, sender.random);
     const double jitterS = drawJitterS(link, sender.random);
@@ -122,7 +122,7 @@ Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
     return departure;
 }
 
-Departure Network::plan(int from, int to, const NetworkSpec& link, std::size_t wholeBytes, double bytes, double jitterS,
+Departure Network::plan(int from, int to, const Link& link, std::size_t wholeBytes, double bytes, double jitterS,
                         double nowS)
 {
     Crossing crossing;
@@ -175,7 +175,7 @@ Departure Network::plan(int from, int to, const NetworkSpec& link, std::size_t w
     return departure;
 }
 
-double Network::accessS(int replica, const NetworkSpec& link, double bytes) const
+double Network::accessS(int replica, const Link& link, double bytes) const
 {
     const double linkS = serializationS(link.bandwidthMbps, bytes);
     if (!m_activeInterventions->hasLinkFaults()) {
@@ -250,7 +250,7 @@ double Network::retryS(int from, int to, std::size_t bytes) const
     // The minimum keeps a link without delay from retrying forever at the same instant.
     constexpr double kMinRetryS = 0.01;
     const Lock lock(m_mutex);
-    const NetworkSpec link = m_activeInterventions->link(from, to);
+    const Link link = m_activeInterventions->link(from, to);
     const double oneWayS = 1e-3 * link.latencyMs + serializationS(link.bandwidthMbps, double(bytes));
     return std::max(kMinRetryS, 2.0 * oneWayS);
 }

@@ -112,12 +112,12 @@ public:
 
 private:
     /// Plans the last \p bytes of a message of \p wholeBytes, and adds their traffic to the counters.
-    Departure plan(int from, int to, const NetworkSpec& link, std::size_t wholeBytes, double bytes, double jitterS,
+    Departure plan(int from, int to, const Link& link, std::size_t wholeBytes, double bytes, double jitterS,
                    double nowS) GOSSIP_REQUIRES(m_mutex);
     /// Returns, for each link in use, the traffic that the counters include although it has not crossed by \p nowS.
     [[nodiscard]] std::vector<ExchangeRow> uncrossedAt(double nowS) const GOSSIP_REQUIRES(m_mutex);
     /// Returns how long \p bytes on \p link occupy the uplink or the downlink of \p replica [s].
-    [[nodiscard]] double accessS(int replica, const NetworkSpec& link, double bytes) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] double accessS(int replica, const Link& link, double bytes) const GOSSIP_REQUIRES(m_mutex);
     double handleAtServer(double reachS, double receivedS) GOSSIP_REQUIRES(m_mutex);
     void addLocked(const ExchangeRow& more) GOSSIP_REQUIRES(m_mutex);
     /// Replaces all counters by the \p rows of a checkpoint of version 3.

@@ -76,7 +76,7 @@ struct TcpConnection::Path {
     }
 };
 
-TcpConnection::Arrival TcpConnection::send(double nowS, double bytes, const NetworkSpec& link, RandomStream& random)
+TcpConnection::Arrival TcpConnection::send(double nowS, double bytes, const Link& link, RandomStream& random)
 {
     // Within this many bursts, slow start is over. The rest of a long message goes at the steady rate.
     constexpr int kBurstsBeforeSteadyRate = 32;
@@ -227,7 +227,7 @@ void TcpConnection::postpone(const Postponement& later)
     m_window = std::min(m_window, kInitialWindow);
 }
 
-double TcpConnection::expiryS(const NetworkSpec& link) const
+double TcpConnection::expiryS(const Link& link) const
 {
     // A real connection remembers a loss for good. Forgetting it keeps memory from growing with the number of pairs.
     constexpr double kLossMemoryS = 60.0;

@@ -38,7 +38,7 @@ public:
     /// hundred round trips.
     /// \param link  Supplies the latency, the bandwidth and the packet loss.
     /// \param random  Is used only if the link loses packets.
-    Arrival send(double nowS, double bytes, const NetworkSpec& link, RandomStream& random);
+    Arrival send(double nowS, double bytes, const Link& link, RandomStream& random);
 
     /// Keeps the connection sending until \p timeS, because it shares its sender's bandwidth with others.
     void keepBusyUntil(double timeS);
@@ -47,7 +47,7 @@ public:
     /// Freezes the connection. As after any expiry of its timer, it goes on with slow start.
     void postpone(const Postponement& later);
     /// Returns the time from which the connection, if it stays idle, may be replaced by a new one.
-    [[nodiscard]] double expiryS(const NetworkSpec& link) const;
+    [[nodiscard]] double expiryS(const Link& link) const;
 
     void serialize(Archive& archive);
 

@@ -12,7 +12,7 @@ namespace gossip {
 namespace {
 
 /// Returns the times of successive messages over one lasting connection, in ascending order.
-std::vector<double> sampleTransfersS(const NetworkSpec& link, double bytes, double pauseS)
+std::vector<double> sampleTransfersS(const Link& link, double bytes, double pauseS)
 {
     constexpr int kWarmUpMessages = 4;
     constexpr int kLossySamples = 200;
@@ -35,7 +35,7 @@ std::vector<double> sampleTransfersS(const NetworkSpec& link, double bytes, doub
 
 }  // namespace
 
-double transferS(const NetworkSpec& link, double bytes, const TransferBatch& batch)
+double transferS(const Link& link, double bytes, const TransferBatch& batch)
 {
     const double sharedLinkS = 1e-3 * link.latencyMs + batch.perReplica * serializationS(link.bandwidthMbps, bytes);
     const std::vector<double> timesS = sampleTransfersS(link, bytes, batch.pauseS);

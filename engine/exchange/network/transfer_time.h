@@ -15,7 +15,7 @@ struct TransferBatch {
 
 /// Returns the mean time until the last message of \p batch has arrived [s]. Jitter and dropped messages are left out.
 /// \param bytes  The size of one message with its header. It must be positive.
-double transferS(const NetworkSpec& link, double bytes, const TransferBatch& batch = {});
+double transferS(const Link& link, double bytes, const TransferBatch& batch = {});
 
 /// Returns the size at which a model of \p realBytes, in 32-bit floats, is charged; see NetworkSpec::modelMb.
 double chargedModelBytes(const NetworkSpec& network, double realBytes);

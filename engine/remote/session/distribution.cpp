@@ -89,16 +89,16 @@ void removeLocalPaths(Scenario& scenario)
 std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
 {
     std::vector<std::string> keys;
-    const auto drop = [&keys]<class Value>(const char* key, Value& value) {
+    const auto drop = [&keys]<class Value>(const std::string& key, Value& value) {
         if (std::exchange(value, Value()) != Value()) {
             keys.emplace_back(key);
         }
     };
-    drop("network.latency_ms", scenario.network.latencyMs);
-    drop("network.jitter_ms", scenario.network.jitterMs);
-    drop("network.bandwidth_mbps", scenario.network.bandwidthMbps);
-    drop("network.packet_loss", scenario.network.packetLoss);
-    drop("network.loss", scenario.network.loss);
+    for (const LinkField& field : linkFields()) {
+        if (field.unit != LinkUnit::shareOfTime) {
+            drop(field.keyOfAllSites(), scenario.network.*field.value);
+        }
+    }
     drop("network.server_ms", scenario.network.serverMs);
     // A scenario that is written for several PCs means its sites and random faults to come on top of the real ones.
     if (scenario.clock != Clock::distributed) {

@@ -74,7 +74,7 @@ static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes,
     v.payloadBytes); }
 static void serialize(Archive& a, Intervention& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
-    v.latencyMs, v.jitterMs, v.bandwidthMbps, v.packetLoss, v.loss, v.probability, v.mode, v.site, v.dropouts, v.pc); }
+    v.probability, v.mode, v.site, v.pc); for (const LinkField& field : linkFields()) { a(v.*field.change); } }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request); }
 static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss,

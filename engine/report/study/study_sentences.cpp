@@ -387,12 +387,12 @@ LocalizedText gossipEvidence(const Study& study)
 
 LocalizedText linkSentence(const LocalizedText& subject, const MeasuredSite& own, const MeasuredNetwork& network)
 {
-    const double mbps = own.bandwidthMbps.value_or(network.bandwidthMbps);
+    Link link = network.bothWays;
+    changeLink(link, own.bothWays);
     return {GOSSIP_TEXT("%1: a round trip of %2 ms, %3 ping loss, %4 Mbit/s and %5 dropouts."),
-            {subject, formatSignificant(own.roundTripMs.value_or(network.roundTripMs), 3),
-             formatCompactPercent(own.pingLoss.value_or(network.pingLoss)),
-             mbps > 0.0 ? formatSignificant(mbps, 3) : "∞",
-             formatCompactPercent(own.dropouts.value_or(network.dropouts))}};
+            {subject, formatSignificant(link.latencyMs, 3), formatCompactPercent(link.packetLoss),
+             link.bandwidthMbps > 0.0 ? formatSignificant(link.bandwidthMbps, 3) : "∞",
+             formatCompactPercent(link.dropouts)}};
 }
 
 LocalizedText networkEvidence(const Study& study)
@@ -422,8 +422,8 @@ LocalizedText networkEvidence(const Study& study)
         }
         const char* const others = network.sites.empty() ? GOSSIP_TEXT("All sites") : GOSSIP_TEXT("All others");
         sentences.add(linkSentence({others, {}}, {}, network));
-        const auto dropsOut = [](const MeasuredSite& site) { return site.dropouts > 0.0; };
-        if (network.dropouts > 0.0 || std::ranges::any_of(network.sites, dropsOut)) {
+        const auto dropsOut = [](const MeasuredSite& site) { return site.bothWays.dropouts > 0.0; };
+        if (network.bothWays.dropouts > 0.0 || std::ranges::any_of(network.sites, dropsOut)) {
             sentences.add(GOSSIP_TEXT("A dropout lasts %1 s on average, and all sites wait for its end."),
                           {formatSignificant(network.dropoutS, 3)});
         }

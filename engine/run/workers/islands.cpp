@@ -14,7 +14,7 @@ bool isLinkOpen(const GroupState& shared, const ActiveInterventions& interventio
 {
     // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
     constexpr double kMaxUsableLoss = 0.958;
-    const NetworkSpec link = interventions.link(from, to);
+    const Link link = interventions.link(from, to);
     const bool isUsable = std::max(link.packetLoss, link.loss) <= kMaxUsableLoss;
     return isUsable && !interventions.isPartitionedBetween(from, to) && shared.receivesFrom(from, to) &&
            shared.receivesFrom(to, from);

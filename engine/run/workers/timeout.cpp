@@ -14,46 +14,42 @@ namespace gossip {
 namespace {
 
 /// Returns \p link without a loss of everything. No answer will come then, so there is no reason to wait longer for it.
-NetworkSpec withoutCut(NetworkSpec link)
+Link withoutCut(Link link)
 {
     link.packetLoss = link.packetLoss < 1.0 ? link.packetLoss : 0.0;
     return link;
 }
 
 /// Returns the worst latency, jitter, bandwidth and packet loss that any working link has under the active faults.
-NetworkSpec slowestLinkOf(const ActiveInterventions& interventions)
+Link slowestLinkOf(const ActiveInterventions& interventions)
 {
-    NetworkSpec slowest = interventions.network();
+    Link slowest = interventions.network();
     for (const InterventionInstance& instance : interventions.all()) {
         if (!instance.isActive()) {
             continue;
         }
-        const Intervention& fault = instance.intervention;
+        Link link = slowest;
+        changeLink(link, instance.intervention);
         // A fault of the whole network overrides what earlier ones did to single links.
-        const bool overrides = fault.kind == InterventionKind::network;
-        NetworkSpec link = slowest;
-        link.latencyMs = fault.latencyMs.value_or(link.latencyMs);
-        link.jitterMs = fault.jitterMs.value_or(link.jitterMs);
-        link.bandwidthMbps = fault.bandwidthMbps.value_or(link.bandwidthMbps);
-        link.packetLoss = fault.packetLoss.value_or(link.packetLoss);
-        slowest = overrides ? link : worseOf(slowest, withoutCut(link));
+        if (instance.intervention.kind == InterventionKind::network) {
+            slowest = link;
+        } else {
+            takeWorse(slowest, withoutCut(link));
+        }
     }
     slowest = withoutCut(slowest);
     for (int replica = 0; replica < interventions.replicaCount(); ++replica) {
-        const SiteConditions site = interventions.conditionsOf(replica);
-        slowest = worseOf(slowest, withoutCut({.latencyMs = site.latencyMs,
-                                               .bandwidthMbps = site.bandwidthMbps,
-                                               .packetLoss = site.packetLoss}));
+        takeWorse(slowest, withoutCut(interventions.conditionsOf(replica)));
     }
     return slowest;
 }
 
 /// A question and its answer take two transfers, and a retransmission two more. Each may be the unluckiest of all
 /// workers, and may queue behind all other models.
-double answerOverS(const NetworkSpec& link, double bytes, int workers)
+double answerOverS(const Link& link, double serverMs, double bytes, int workers)
 {
     const double delayS = transferS(link, bytes, {.total = workers}) + 2e-3 * link.jitterMs;
-    const double perWorkerS = 2.0 * serializationS(link.bandwidthMbps, bytes) + 1e-3 * link.serverMs;
+    const double perWorkerS = 2.0 * serializationS(link.bandwidthMbps, bytes) + 1e-3 * serverMs;
     return 4.0 * delayS + workers * perWorkerS;
 }
 
@@ -65,7 +61,7 @@ Timeout::Timeout(const Scenario& scenario, const RunConstants& constants) : m_sc
 void Timeout::adaptTo(const ActiveInterventions& interventions)
 {
     const WorkersSpec& workers = m_scenario.workers;
-    const NetworkSpec slowest = slowestLinkOf(interventions);
+    const Link slowest = slowestLinkOf(interventions);
     std::vector<double> stepsS;
     for (int worker = 0; worker < workers.count; ++worker) {
         const double speed = workers.speed.empty() ? 1.0 : workers.speed[std::size_t(worker)];
@@ -74,7 +70,8 @@ void Timeout::adaptTo(const ActiveInterventions& interventions)
     const Lock lock(m_mutex);
     if (slowest != m_slowestLink) {  // The estimate takes a small simulation, and most faults leave the links alone.
         m_slowestLink = slowest;
-        m_answerS = answerOverS(slowest, double(m_constants.modelBytes + kHeaderBytes), workers.count);
+        m_answerS = answerOverS(slowest, m_scenario.network.serverMs, double(m_constants.modelBytes + kHeaderBytes),
+                                workers.count);
     }
     m_plannedLagS = lagS(stepsS);
     update();

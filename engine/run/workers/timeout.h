@@ -46,7 +46,7 @@ private:
     std::atomic<double> m_seconds{0.0};
     std::atomic<double> m_answerS{0.0};
     Mutex m_mutex;
-    std::optional<NetworkSpec> m_slowestLink GOSSIP_GUARDED_BY(m_mutex);  ///< The one for which m_answerS holds.
+    std::optional<Link> m_slowestLink GOSSIP_GUARDED_BY(m_mutex);  ///< The one for which m_answerS holds.
     double m_plannedLagS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_measuredLagS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::vector<Pace> m_paces GOSSIP_GUARDED_BY(m_mutex);

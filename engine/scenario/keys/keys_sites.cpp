@@ -13,12 +13,9 @@ constexpr double kLongestFaultS = 86400;
 
 ObjectFields<SiteSpec> siteFields()
 {
-    return {{"latency_ms", &SiteSpec::latencyMs,
-             optionalOf(numberIn<double>(0, findKey("network.latency_ms")->info.maximum))},
-            {"bandwidth_mbps", &SiteSpec::bandwidthMbps, optionalOf<double>({readBandwidth})},
-            {"packet_loss", &SiteSpec::packetLoss, optionalOf(numberIn<double>(0, 1))},
-            {"dropouts", &SiteSpec::dropouts, optionalOf(faultShareFormat())},
-            {"pc", &SiteSpec::pc, optionalOf(enumOf<PcKind>())}};
+    ObjectFields<SiteSpec> fields = linkKeys<SiteSpec>([](const LinkField& each) { return each.isOfSites(); });
+    fields.emplace_back("pc", &SiteSpec::pc, optionalOf(enumOf<PcKind>()));
+    return fields;
 }
 
 /// A setting such as `sites.No.2.latency_ms` divides the name at its points, so an object within \p json continues

@@ -57,16 +57,17 @@ private Q_SLOTS:
     {
         // If nine in ten packets arrive, 81 in 100 pings are answered.
         const Scenario scenario =
-            documentOn({.roundTripMs = 61, .pingLoss = 0.19, .bandwidthMbps = 20, .workers = 3, .stepMs = 100})
+            documentOn(
+                {.bothWays = {.latencyMs = 61, .bandwidthMbps = 20, .packetLoss = 0.19}, .workers = 3, .stepMs = 100})
                 ->scenario();
         QCOMPARE(scenario.network.latencyMs, 30.5);
         QCOMPARE(scenario.network.packetLoss, 0.1);
         QCOMPARE(scenario.network.bandwidthMbps, 20.0);
         QCOMPARE(scenario.workers.count, 3);
         QCOMPARE(scenario.stop.seconds, 40.0);
-        QCOMPARE(measuredNetworkOf(scenario).roundTripMs, 61.0);
-        QCOMPARE(measuredNetworkOf(scenario).pingLoss, 0.19);
-        QCOMPARE(documentOn({.pingLoss = 1.0, .stepMs = 100})->scenario().network.packetLoss, 1.0);
+        QCOMPARE(measuredNetworkOf(scenario).bothWays.latencyMs, 61.0);
+        QCOMPARE(measuredNetworkOf(scenario).bothWays.packetLoss, 0.19);
+        QCOMPARE(documentOn({.bothWays = {.packetLoss = 1.0}, .stepMs = 100})->scenario().network.packetLoss, 1.0);
     }
 
     void slowerStepsGetMoreTime()
@@ -209,13 +210,14 @@ private Q_SLOTS:
         const ScenarioDocument document =
             *ScenarioDocument().with({"workers.count=3", R"(workers.names=["A", "B", "C"])", "sites.C.pc=slow"});
         MeasuredNetwork network = measuredNetworkOf(document.scenario());
-        network.roundTripMs = 10.0;
-        network.sites = {{.name = "C", .roundTripMs = 120.0, .pingLoss = 0.19, .dropouts = 0.1},
-                         {.name = "gone", .roundTripMs = 1.0}};
+        network.bothWays.latencyMs = 10.0;
+        network.sites = {{.name = "C", .bothWays = {.latencyMs = 120.0, .packetLoss = 0.19, .dropouts = 0.1}},
+                         {.name = "gone", .bothWays = {.latencyMs = 1.0}}};
         const Scenario scenario = document.with(settingsFor(network, document.scenario()))->scenario();
-        QVERIFY(conditionsOf(scenario, "C") == (SiteConditions{60.0, 0.0, 0.1, 0.1, PcKind::slow}));
+        QVERIFY(conditionsOf(scenario, "C") ==
+                (SiteConditions{{.latencyMs = 60.0, .packetLoss = 0.1, .dropouts = 0.1}, PcKind::slow}));
         QCOMPARE(conditionsOf(scenario, "A").latencyMs, 5.0);
-        QCOMPARE(measuredNetworkOf(scenario).sites.at(0).roundTripMs, std::optional(120.0));
+        QCOMPARE(measuredNetworkOf(scenario).sites.at(0).bothWays.latencyMs, std::optional(120.0));
         QCOMPARE(scenario.workers.stepMs, 0.0);  // A run at full speed stays one.
     }
 
@@ -237,9 +239,9 @@ private Q_SLOTS:
 
     void impossibleValuesAreRefused()
     {
-        QVERIFY(!documentOn({.roundTripMs = -1, .stepMs = 100}));
-        QVERIFY(!documentOn({.pingLoss = 1.5, .stepMs = 100}));
-        QVERIFY(!documentOn({.pingLoss = -0.1, .stepMs = 100}));
+        QVERIFY(!documentOn({.bothWays = {.latencyMs = -1}, .stepMs = 100}));
+        QVERIFY(!documentOn({.bothWays = {.packetLoss = 1.5}, .stepMs = 100}));
+        QVERIFY(!documentOn({.bothWays = {.packetLoss = -0.1}, .stepMs = 100}));
     }
 };
 

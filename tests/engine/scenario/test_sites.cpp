@@ -37,7 +37,7 @@ ScenarioDocument threeSites(const Settings& settings = {})
 /// Returns the latency, the bandwidth and the packet loss, which must be the same in both directions.
 QList<double> linkOf(const ActiveInterventions& active, int a, int b)
 {
-    const NetworkSpec link = active.link(a, b);
+    const Link link = active.link(a, b);
     return link == active.link(b, a) ? QList{link.latencyMs, link.bandwidthMbps, link.packetLoss} : QList<double>();
 }
 
@@ -74,7 +74,8 @@ void TestSites::aChangeForAllSitesOverridesTheirOwnValuesWhileItLasts()
 void TestSites::aWorkerWithSeveralSitesHasTheWorst()
 {
     const ActiveInterventions active(threeSites({"workers.count=1", "sites.C.pc=slow"}).scenario(), false);
-    QVERIFY(active.conditionsOf(0) == (SiteConditions{60.0, 20.0, 0.01, 0.0, PcKind::slow}));
+    QVERIFY(active.conditionsOf(0) ==
+            (SiteConditions{{.latencyMs = 60.0, .bandwidthMbps = 20.0, .packetLoss = 0.01}, PcKind::slow}));
     QCOMPARE(active.slowFactor(0), 4.0);
 }
 
@@ -107,9 +108,10 @@ void TestSites::aSiteKeepsItsLinkWhenTheWorkersChange()
 
 void TestSites::conditionsAreNamedInAFewWords()
 {
-    QCOMPARE(conditionsLabel({60.0, 5.0, 0.01, 0.1}).str(), std::string("Mobile, dropouts 10 %"));
-    QCOMPARE(conditionsLabel({.latencyMs = 25.0, .pc = PcKind::busy}).str(), std::string("25 ms, busy PC"));
-    QCOMPARE(conditionsLabel({.latencyMs = 25.0}, {.latencyMs = 25.0}).str(), std::string());
+    QCOMPARE(conditionsLabel({{.latencyMs = 60.0, .bandwidthMbps = 5.0, .packetLoss = 0.01, .dropouts = 0.1}}).str(),
+             std::string("Mobile, dropouts 10 %"));
+    QCOMPARE(conditionsLabel({{.latencyMs = 25.0}, PcKind::busy}).str(), std::string("25 ms, busy PC"));
+    QCOMPARE(conditionsLabel({{.latencyMs = 25.0}}, {{.latencyMs = 25.0}}).str(), std::string());
 }
 
 QTEST_GUILESS_MAIN(TestSites)

@@ -248,7 +248,7 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
 {
     studyNamed("backbone");
     const auto secondsOn = [this](double roundTripMs, double bandwidthMbps) {
-        const MeasuredNetwork network{roundTripMs, 0.0, bandwidthMbps, 2, 1.0};
+        const MeasuredNetwork network{{.latencyMs = roundTripMs, .bandwidthMbps = bandwidthMbps}, 2, 1.0};
         return valueOf(setStudyNetwork(path("backbone"), network)).network->trainingS;
     };
     QVERIFY(std::abs(secondsOn(0.0, 0.0) - 30 * 0.01) < 0.001);  // Each site makes 30 steps of at least 10 ms.
@@ -258,7 +258,8 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
     QVERIFY(secondsOn(0.0, 0.01) > 2 * kSumBits / 10'000);
     const double slow = secondsOn(800.0, 0.0);
     QVERIFY(slow > 0.9);  // A site may get only 30 steps ahead of the reports of the others.
-    const Result<Study> lossy = setStudyNetwork(path("backbone"), {20.0, 0.5, 10.0, 2, 1.0});
+    const Result<Study> lossy =
+        setStudyNetwork(path("backbone"), {{.latencyMs = 20.0, .bandwidthMbps = 10.0, .packetLoss = 0.5}, 2, 1.0});
     QVERIFY(!lossy);
     QVERIFY(lossy.error().str().starts_with("The forecast does not hold"));
     const Study reopened = studyNamed("backbone");
@@ -272,8 +273,8 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
     QCOMPARE(studyPage(reopened).facts.back().meaning.str(), std::string("for one training on your network"));
 
     // The study waits for its worst site, and for that site's dropouts.
-    MeasuredNetwork uneven{0.0, 0.0, 0.0, 2, 1.0};
-    uneven.sites = {{.name = allSites(reopened.scenario.workers).back().first, .roundTripMs = 800.0}};
+    MeasuredNetwork uneven{{}, 2, 1.0};
+    uneven.sites = {{.name = allSites(reopened.scenario.workers).back().first, .bothWays = {.latencyMs = 800.0}}};
     QCOMPARE(valueOf(setStudyNetwork(path("backbone"), uneven)).network->trainingS, slow);
     uneven.sites.front().dropouts = 0.25;
     QVERIFY(valueOf(setStudyNetwork(path("backbone"), uneven)).network->trainingS > slow / 0.75);
@@ -297,7 +298,8 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
                       {{"network.json", "{\"round_trip_ms\": 60.0, \"ping_loss\": 0.02, \"bandwidth_mbps\": 20.0, "
                                         "\"step_ms\": 1.0, \"training_s\": 7.5, \"step_with_waits_ms\": 10.0, "
                                         "\"workers\": 2}"}});
-    QVERIFY(studyNamed("backbone").network->measured == (MeasuredNetwork{60.0, 0.02, 20.0, 2, 1.0}));
+    QVERIFY(studyNamed("backbone").network->measured ==
+            (MeasuredNetwork{{.latencyMs = 60.0, .bandwidthMbps = 20.0, .packetLoss = 0.02}, 2, 1.0}));
     QCOMPARE(studyNamed("backbone").network->trainingS, 7.5);
     user_files::write(m_folder.filePath("backbone"), {{"network.json", "{\"schema_version\": 3}"}});
     QVERIFY(readStudy(path("backbone")).error().str().find("from a newer version") != std::string::npos);

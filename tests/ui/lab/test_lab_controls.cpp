@@ -189,8 +189,8 @@ private Q_SLOTS:
         roundTrip.setText("10");
         user::click(dialog, "Apply");
         const Scenario& scenario = lab.settings().scenario();
-        QVERIFY(conditionsOf(scenario, "C") == (SiteConditions{.latencyMs = 60.0, .dropouts = 0.1}));
-        QVERIFY(conditionsOf(scenario, "B") == SiteConditions{.latencyMs = 5.0});
+        QVERIFY(conditionsOf(scenario, "C") == (SiteConditions{{.latencyMs = 60.0, .dropouts = 0.1}}));
+        QVERIFY(conditionsOf(scenario, "B") == SiteConditions{{.latencyMs = 5.0}});
         QCOMPARE(scenario.network.dropoutS, 10.0);
     }
 

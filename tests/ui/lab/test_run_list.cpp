@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests how the Lab tells its runs apart, in the list, on the curves and in the exported tables.
 // Labels: threads
+#include "engine/core/spec/site_change.h"
 #include "tests/ui/support/lab_rig.h"
 #include "tests/ui/support/python_csv.h"
 #include "ui/common/display_text.h"
@@ -149,16 +150,7 @@ private Q_SLOTS:
     {
         m_rig->load({R"(workers.names=["Ann", "Bo", "Cy"])", "network.dropouts=0.5", "network.dropout_s=0.2"});
         const LabRunPtr run = startSlowly();
-        Intervention change{.kind = InterventionKind::site,
-                            .forS = {},
-                            .workers = {},
-                            .groups = {},
-                            .latencyMs = 20.0,
-                            .jitterMs = {},
-                            .bandwidthMbps = {},
-                            .packetLoss = {},
-                            .loss = {},
-                            .site = "Cy"};
+        Intervention change = changeOfSite("Cy", {{.latencyMs = 20.0}});
         lab().control().post(change);
         change.latencyMs.reset();
         change.pc = PcKind::slow;

@@ -96,7 +96,8 @@ private Q_SLOTS:
         QVERIFY(QApplication::activePopupWidget() == nullptr);
         QCOMPARE(box("For").currentText(), "C");
         user::choose(*m_page, "Link", "Mobile");
-        QVERIFY(conditionsOf(next(), "C") == (SiteConditions{60.0, 5.0, 0.01, 0.1}));
+        QVERIFY(conditionsOf(next(), "C") ==
+                (SiteConditions{{.latencyMs = 60.0, .bandwidthMbps = 5.0, .packetLoss = 0.01, .dropouts = 0.1}}));
         QVERIFY(conditionsOf(next(), "A") == SiteConditions());
         QCOMPARE(slider("Latency").accessibleDescription(), "60 ms");
         QVERIFY(map().linkState(0, 2) == LinkState::poor);
@@ -137,7 +138,8 @@ private Q_SLOTS:
         start();
         user::choose(*m_page, "For", "All sites");
         QTest::keyClick(&slider("Latency"), Qt::Key_End);
-        SiteConditions wanted{2000.0, 5.0, 0.01, 0.1, PcKind::slow};
+        SiteConditions wanted{{.latencyMs = 2000.0, .bandwidthMbps = 5.0, .packetLoss = 0.01, .dropouts = 0.1},
+                              PcKind::slow};
         QVERIFY(conditionsOf(next(), "C") == wanted);
         QTRY_VERIFY_WITH_TIMEOUT(now().conditionsOf(2) == wanted, kPatienceMs);
         user::choose(*m_page, "Link", "Overseas");
@@ -197,7 +199,8 @@ private Q_SLOTS:
         user::choose(*m_page, "For", "C");
         user::choose(*m_page, "Link", "Overseas");
         user::choose(*m_page, "PC", "Slow");
-        const SiteConditions wanted{100.0, 20.0, 0.005, 0.0, PcKind::slow};
+        const SiteConditions wanted{{.latencyMs = 100.0, .bandwidthMbps = 20.0, .packetLoss = 0.005, .dropouts = 0.0},
+                                    PcKind::slow};
         QCOMPARE(m_lab->history().shownRuns().size(), std::size_t(2));
         for (const LabRunPtr& each : m_lab->history().shownRuns()) {
             QTRY_VERIFY_WITH_TIMEOUT(each->latest().status.interventions->conditionsOf(2) == wanted, kPatienceMs);

@@ -88,7 +88,8 @@ private Q_SLOTS:
         LabRig::settle();
         const QStringList names = m_rig->rows().cells("Run").replaceInStrings(QRegularExpression(".%"), "");
         QCOMPARE(names, QStringList({"#3: GoSGD · Factory C: Mobile, dropouts 10", "#2: Local only", "#1: GoSGD"}));
-        QVERIFY(conditionsOf(m_rig->next(), "C") == (SiteConditions{60.0, 5.0, 0.01, 0.1}));
+        QVERIFY(conditionsOf(m_rig->next(), "C") ==
+                (SiteConditions{{.latencyMs = 60.0, .bandwidthMbps = 5.0, .packetLoss = 0.01, .dropouts = 0.1}}));
         QCOMPARE(m_rig->failures, QStringList());
     }
 

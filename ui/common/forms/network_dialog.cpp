@@ -122,16 +122,16 @@ NetworkDialog::NetworkDialog(Target target, QWidget* parent, AssumedStep assumed
     QString advice = tr("Send a few hundred pings to each site, and paste the whole output. Ping covers both "
                         "directions, so the Lab will show about half of its time and loss.");
     if (const std::optional<double> measuredMs = m_target.roundTripMs) {
-        m_network.roundTripMs = std::round(10.0 * *measuredMs) / 10.0;
+        m_network.bothWays.latencyMs = std::round(10.0 * *measuredMs) / 10.0;
         advice = tr("The round trip was measured on the slowest link between the connected PCs. Add the loss that ping "
                     "prints there, and the bandwidth; these values serve all links.");
     }
     column->addWidget(makePlainLabel(advice, "muted"));
     addPingOutput();
-    m_roundTrip = addField(roundTripField(), m_network.roundTripMs);
-    m_pingLoss = addField(pingLossField(), m_network.pingLoss);
-    m_bandwidth = addField(describeKey("network.bandwidth_mbps"), m_network.bandwidthMbps);
-    m_dropouts = addField(dropoutsField(), m_network.dropouts);
+    m_roundTrip = addField(roundTripField(), m_network.bothWays.latencyMs);
+    m_pingLoss = addField(pingLossField(), m_network.bothWays.packetLoss);
+    m_bandwidth = addField(describeKey("network.bandwidth_mbps"), m_network.bothWays.bandwidthMbps);
+    m_dropouts = addField(dropoutsField(), m_network.bothWays.dropouts);
     column->addWidget(makeSeparatorLine());
     m_workers = addField(siteCountField(), m_network.workers);
     m_workers->setHidden(m_target.hasFixedWorkers);
@@ -201,29 +201,37 @@ void NetworkDialog::showLink()
 {
     const auto found = std::ranges::find(m_network.sites, m_site, &MeasuredSite::name);
     const MeasuredSite own = found == m_network.sites.end() ? MeasuredSite() : *found;
-    showNumberInField(*m_roundTrip, own.roundTripMs.value_or(m_network.roundTripMs));
-    showNumberInField(*m_pingLoss, own.pingLoss.value_or(m_network.pingLoss));
-    showNumberInField(*m_bandwidth, own.bandwidthMbps.value_or(m_network.bandwidthMbps));
-    showNumberInField(*m_dropouts, own.dropouts.value_or(m_network.dropouts));
+    showNumberInField(*m_roundTrip, own.bothWays.latencyMs.value_or(m_network.bothWays.latencyMs));
+    showNumberInField(*m_pingLoss, own.bothWays.packetLoss.value_or(m_network.bothWays.packetLoss));
+    showNumberInField(*m_bandwidth, own.bothWays.bandwidthMbps.value_or(m_network.bothWays.bandwidthMbps));
+    showNumberInField(*m_dropouts, own.bothWays.dropouts.value_or(m_network.bothWays.dropouts));
 }
 
 /// A site keeps only the values that differ from those of all sites, so that the others go on following these.
 void NetworkDialog::storeLink()
 {
     if (m_site.empty()) {
-        m_network.roundTripMs = numberOfField(*m_roundTrip);
-        m_network.pingLoss = numberOfField(*m_pingLoss);
-        m_network.bandwidthMbps = numberOfField(*m_bandwidth);
-        m_network.dropouts = numberOfField(*m_dropouts);
+        m_network.bothWays.latencyMs = numberOfField(*m_roundTrip);
+        m_network.bothWays.packetLoss = numberOfField(*m_pingLoss);
+        m_network.bothWays.bandwidthMbps = numberOfField(*m_bandwidth);
+        m_network.bothWays.dropouts = numberOfField(*m_dropouts);
         return;
     }
     const auto own = [](const FieldEditor* field, double usual) {
         const double value = numberOfField(*field);
         return value == usual ? std::nullopt : std::optional(value);
     };
-    std::erase_if(m_network.sites, [this](const MeasuredSite& site) { return site.name == m_site; });
-    const MeasuredSite site{m_site, own(m_roundTrip, m_network.roundTripMs), own(m_pingLoss, m_network.pingLoss),
-                            own(m_bandwidth, m_network.bandwidthMbps), own(m_dropouts, m_network.dropouts)};
+    MeasuredSite site{m_site};
+    if (const auto found = std::ranges::find(m_network.sites, m_site, &MeasuredSite::name);
+        found != m_network.sites.end()) {
+        site = *found;
+        m_network.sites.erase(found);
+    }
+    const Link& usual = m_network.bothWays;
+    site.bothWays.latencyMs = own(m_roundTrip, usual.latencyMs);
+    site.bothWays.packetLoss = own(m_pingLoss, usual.packetLoss);
+    site.bothWays.bandwidthMbps = own(m_bandwidth, usual.bandwidthMbps);
+    site.bothWays.dropouts = own(m_dropouts, usual.dropouts);
     if (site != MeasuredSite{m_site}) {
         m_network.sites.push_back(site);
     }

@@ -44,7 +44,7 @@ TopologySpec drawnTopology(const Scenario& scenario, std::size_t changeCount)
     return spec;
 }
 
-bool isPoorLink(const NetworkSpec& link)
+bool isPoorLink(const Link& link)
 {
     constexpr double kNoticeableLatencyMs = 10.0;
     constexpr double kAmpleBandwidthMbps = 100.0;

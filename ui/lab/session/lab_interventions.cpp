@@ -97,7 +97,7 @@ bool isSlowedByFault(const ActiveInterventions& interventions, int replica)
 bool mayHaveCutLinks(const ActiveInterventions& interventions)
 {
     const auto cutsLinks = [](const InterventionInstance& each) {
-        return each.isActive() && each.intervention.cutsLinks();
+        return each.isActive() && each.intervention.losesEverything();
     };
     return interventions.hasLinkFaults() &&
            (interventions.worstSiteLink().losesEverything() || std::ranges::any_of(interventions.all(), cutsLinks));
@@ -123,10 +123,9 @@ SiteSpec changedValuesOf(const std::string& site, const Scenario& before, const 
             changed.*own = now.*value;
         }
     };
-    take(&SiteSpec::latencyMs, &SiteConditions::latencyMs);
-    take(&SiteSpec::bandwidthMbps, &SiteConditions::bandwidthMbps);
-    take(&SiteSpec::packetLoss, &SiteConditions::packetLoss);
-    take(&SiteSpec::dropouts, &SiteConditions::dropouts);
+    for (const LinkField& field : linkFields()) {
+        take(field.change, field.value);
+    }
     take(&SiteSpec::pc, &SiteConditions::pc);
     return changed;
 }
@@ -226,10 +225,9 @@ Settings settingsThatFollow(Scenario scenario, const Intervention& change)
         }
     };
     for (auto& [site, own] : scenario.sites) {
-        follow(own.latencyMs, change.latencyMs);
-        follow(own.bandwidthMbps, change.bandwidthMbps);
-        follow(own.packetLoss, change.packetLoss);
-        follow(own.dropouts, change.dropouts);
+        for (const LinkField& field : linkFields()) {
+            follow(own.*field.change, change.*field.change);
+        }
         follow(own.pc, change.pc);
     }
     return {"sites=" + fieldValue(scenario, "sites")};

@@ -48,7 +48,7 @@ std::string settingOf(const Scenario& scenario, const std::string& key)
 Settings conditionSettings(Scenario scenario, const std::string& site, const SiteSpec& values)
 {
     Settings settings = settingsThatFollow(scenario, changeOfSite(site, values));
-    const auto take = [&](auto member, auto& ofAllSites, const char* key) {
+    const auto take = [&](auto member, auto& ofAllSites, const std::string& key) {
         const auto& value = values.*member;
         if (value && site.empty()) {
             ofAllSites = *value;
@@ -61,10 +61,9 @@ Settings conditionSettings(Scenario scenario, const std::string& site, const Sit
             settings = {settingOf(scenario, "sites")};
         }
     };
-    take(&SiteSpec::latencyMs, scenario.network.latencyMs, kLatencySliderKey);
-    take(&SiteSpec::bandwidthMbps, scenario.network.bandwidthMbps, kBandwidthSliderKey);
-    take(&SiteSpec::packetLoss, scenario.network.packetLoss, kPacketLossSliderKey);
-    take(&SiteSpec::dropouts, scenario.network.dropouts, kDropoutsSliderKey);
+    for (const LinkField& field : linkFields()) {
+        take(field.change, scenario.network.*field.value, field.keyOfAllSites());
+    }
     take(&SiteSpec::pc, scenario.pc.kind, kPcKindKey);
     return settings;
 }

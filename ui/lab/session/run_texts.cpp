@@ -37,10 +37,9 @@ bool continuesMovement(const Intervention& change, const Intervention& later)
 /// Returns \p later with the values of \p earlier that it does not set itself.
 Intervention withEarlierValues(Intervention later, const Intervention& earlier)
 {
-    for (const auto value : {&Intervention::latencyMs, &Intervention::jitterMs, &Intervention::bandwidthMbps,
-                             &Intervention::packetLoss, &Intervention::loss, &Intervention::dropouts}) {
-        if (!(later.*value)) {
-            later.*value = earlier.*value;
+    for (const LinkField& field : linkFields()) {
+        if (!(later.*field.change)) {
+            later.*field.change = earlier.*field.change;
         }
     }
     if (!later.pc) {
@@ -216,7 +215,9 @@ QString RunTexts::atSite(const Scenario& scenario, const std::string& site, cons
 QStringList RunTexts::changedLinkWords(const Intervention& change)
 {
     if (change.latencyMs && change.bandwidthMbps && change.packetLoss) {
-        if (const LinkKind* kind = linkKindOf({*change.latencyMs, *change.bandwidthMbps, *change.packetLoss})) {
+        if (const LinkKind* kind = linkKindOf({.latencyMs = *change.latencyMs,
+                                               .bandwidthMbps = *change.bandwidthMbps,
+                                               .packetLoss = *change.packetLoss})) {
             return {engineText(LocalizedText{kind->label, {}})};
         }
     }
@@ -240,8 +241,7 @@ QString RunTexts::changedConditions(const Intervention& change)
     if (change.loss) {
         words << droppedMessages(*change.loss);
     }
-    const SiteConditions conditions{.dropouts = change.dropouts.value_or(0.0),
-                                    .pc = change.pc.value_or(PcKind::alwaysOn)};
+    const SiteConditions conditions{{.dropouts = change.dropouts.value_or(0.0)}, change.pc.value_or(PcKind::alwaysOn)};
     SiteConditions unmentioned;
     if (words.isEmpty()) {  // The end of dropouts or of a poor PC is then all that there is to say.
         unmentioned.dropouts = change.dropouts == 0.0 ? kMaxFaultShare : 0.0;

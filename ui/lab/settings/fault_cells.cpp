@@ -33,8 +33,8 @@ QStringList faultValueKeys(QJsonObject fault)
 QMap<QString, QString> faultValueLabels()
 {
     QMap<QString, QString> labels;
-    for (const std::string key : {"latency_ms", "jitter_ms", "bandwidth_mbps", "packet_loss", "loss", "dropouts"}) {
-        labels.insert(QString::fromStdString(key), engineText(keyLabel("network." + key)));
+    for (const LinkField& field : linkFields()) {
+        labels.insert(QLatin1String(field.key), engineText(keyLabel(field.keyOfAllSites())));
     }
     labels.insert(QStringLiteral("pc"), engineText(keyLabel("pc.kind")));
     return labels;

@@ -71,7 +71,7 @@ Intervention randomLinkFault(RandomStream& random)
     return fault;
 }
 
-std::array<double, 4> settingsOf(const NetworkSpec& link)
+std::array<double, 4> settingsOf(const Link& link)
 {
     return {link.latencyMs, link.jitterMs, link.bandwidthMbps, link.loss};
 }

@@ -18,7 +18,7 @@ constexpr std::size_t kPacket = 1448;
 
 NetworkSpec linkWith(double latencyMs, double bandwidthMbps)
 {
-    return {.latencyMs = latencyMs, .bandwidthMbps = bandwidthMbps};
+    return {{.latencyMs = latencyMs, .bandwidthMbps = bandwidthMbps}};
 }
 
 /// Returns the time at which a message is delivered if no later one gets in its way.
@@ -162,7 +162,7 @@ void TestNetwork::aWorkersSlowLinksShareItsBandwidth()
 
 void TestNetwork::packetLossDelaysButKeepsOrder()
 {
-    const NetworkSpec spec{.latencyMs = 10.0, .jitterMs = 30.0, .packetLoss = 0.05};
+    const NetworkSpec spec{{.latencyMs = 10.0, .jitterMs = 30.0, .packetLoss = 0.05}};
     Network network(spec, 2, 1);
     double previousS = 0.0;
     int afterTimer = 0;
@@ -181,7 +181,7 @@ void TestNetwork::packetLossDelaysButKeepsOrder()
 
 void TestNetwork::totalPacketLossCutsTheLink()
 {
-    Network network({.bandwidthMbps = 1.0, .packetLoss = 1.0}, 2, 1);
+    Network network({{.bandwidthMbps = 1.0, .packetLoss = 1.0}}, 2, 1);
     QVERIFY(network.depart(0, 1, 1'000'000, 0.0).lost);
     QCOMPARE(network.uplinkBusyS(0, 0.0), 0.0);
 }
@@ -189,7 +189,7 @@ void TestNetwork::totalPacketLossCutsTheLink()
 void TestNetwork::idleConnectionsAreForgotten()
 {
     const auto savedBytesAfter = [](int peers) {
-        Network network({.latencyMs = 10.0, .packetLoss = 0.1}, 1500, 1);
+        Network network({{.latencyMs = 10.0, .packetLoss = 0.1}}, 1500, 1);
         for (int to = 1; to <= peers; ++to) {
             network.depart(0, to, 100'000, 1000.0 * to);
         }

@@ -22,7 +22,7 @@ RandomStream packetRandom()
 }
 
 /// Returns the mean time of \p messages over a new connection, each sent \p gapS after the one before has arrived.
-double meanTransferS(const NetworkSpec& link, double bytes, double gapS, int messages)
+double meanTransferS(const Link& link, double bytes, double gapS, int messages)
 {
     constexpr int kConnections = 50;
     RandomStream random = packetRandom();
@@ -52,9 +52,9 @@ private Q_SLOTS:
         double withinFactor = 0.0;
         while (!table.atEnd()) {
             const QList<QByteArray> row = table.readLine().trimmed().split(',');
-            const NetworkSpec link{.latencyMs = 500.0 * row[1].toDouble(),
-                                   .bandwidthMbps = row[3].toDouble(),
-                                   .packetLoss = row[2].toDouble()};
+            const Link link{.latencyMs = 500.0 * row[1].toDouble(),
+                            .bandwidthMbps = row[3].toDouble(),
+                            .packetLoss = row[2].toDouble()};
             const double modeledS = meanTransferS(link, row[0].toDouble(), row[4].toDouble(), row[5].toInt());
             const double ratio = modeledS / row[6].toDouble();
             errors.push_back(std::abs(ratio - 1.0));
@@ -73,7 +73,7 @@ private Q_SLOTS:
 
     void theWindowDoublesAndShrinksAgainInAPause()
     {
-        const NetworkSpec link{.latencyMs = 50.0};
+        const Link link{.latencyMs = 50.0};
         RandomStream random = packetRandom();
         TcpConnection connection;
         // The 70 packets leave as 10, 20 and 40 in three round trips.
@@ -86,7 +86,7 @@ private Q_SLOTS:
 
     void smallMessagesThatWaitSharePackets()
     {
-        const NetworkSpec link{.latencyMs = 50.0};
+        const Link link{.latencyMs = 50.0};
         RandomStream random = packetRandom();
         TcpConnection connection;
         double deliveredS = 0.0;
@@ -111,7 +111,7 @@ private Q_SLOTS:
     {
         QFETCH(const double, latencyMs);
         QFETCH(const double, packetLoss);
-        const NetworkSpec link{.latencyMs = latencyMs, .bandwidthMbps = 1000.0, .packetLoss = packetLoss};
+        const Link link{.latencyMs = latencyMs, .bandwidthMbps = 1000.0, .packetLoss = packetLoss};
         constexpr double kPartBytes = 200 * kPacket;
         constexpr int kParts = 10'000;
         RandomStream random = packetRandom();
@@ -129,8 +129,7 @@ private Q_SLOTS:
         for (const double latencyMs : {0.0, 60000.0}) {
             for (const double bandwidthMbps : {0.0, 0.001}) {
                 for (const double packetLoss : {0.0, 1e-300, 0.999999, 1.0}) {
-                    const NetworkSpec link{
-                        .latencyMs = latencyMs, .bandwidthMbps = bandwidthMbps, .packetLoss = packetLoss};
+                    const Link link{.latencyMs = latencyMs, .bandwidthMbps = bandwidthMbps, .packetLoss = packetLoss};
                     for (const double bytes : {64.0, 1e12}) {
                         const double timeS = meanTransferS(link, bytes, 0.0, 2);
                         QVERIFY(timeS >= 0.0);
@@ -143,7 +142,7 @@ private Q_SLOTS:
 
     void anEstimateWaitsForTheSlowestMessage()
     {
-        NetworkSpec link{.latencyMs = 20.0, .bandwidthMbps = 1514 * 8e-3};
+        Link link{.latencyMs = 20.0, .bandwidthMbps = 1514 * 8e-3};
         QCOMPARE(transferS(link, 10 * kPacket), 0.03);
         QCOMPARE(transferS(link, 10 * kPacket, {.perReplica = 3, .total = 12}), 0.05);
         link.packetLoss = 0.01;

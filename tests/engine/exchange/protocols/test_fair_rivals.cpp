@@ -54,7 +54,7 @@ void TestFairRivals::collectivesTakeTheTextbookTime()
                 scenarioOf("allreduce", {{"collective", double(collective)}}, Workload::averaging, 1, kCount, kValues);
             scenario.clock = Clock::simulated;
             scenario.workers.stepMs = 10.0;
-            scenario.network = {.latencyMs = 1e3 * latencyS, .bandwidthMbps = 100.0};
+            scenario.network = {{.latencyMs = 1e3 * latencyS, .bandwidthMbps = 100.0}};
             scenario.stop.steps = kCount * (kRounds + 1);
             SimulatedRig rig(scenario);
             rig.runTo(kRounds * (0.01 + roundS) + 0.005);
