@@ -275,6 +275,7 @@ gossip_add_cluster_test(test_cluster_troubles test_site_study.py Troubles LABELS
 gossip_add_cluster_test(test_cluster_bad_links test_study_faults.py BadLinks LABELS slow)
 gossip_add_cluster_test(test_cluster_lost_sites test_study_faults.py LostSites LABELS slow)
 gossip_add_cluster_test(test_cluster_lost_leader test_study_faults.py LostLeader LABELS slow)
+gossip_add_cluster_test(test_cluster_stand_ins test_study_faults.py SeveralStandIns LABELS slow)
 gossip_add_cluster_test(test_cluster_site_errors test_study_faults.py SiteErrors LABELS slow)
 gossip_add_cluster_test(test_many_study_faults test_study_faults.py RandomSchedules LABELS stress)
 gossip_add_cluster_test(test_cluster_outages test_outages.py Outages LABELS slow)

@@ -31,6 +31,7 @@
 #include <optional>
 #include <string>
 #include <system_error>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -167,16 +168,17 @@ Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const
     return node.attendStudy([&] { return node->takePart(*consent, options); }, /*consentsAlways=*/false);
 }
 
-/// Returns this PC as the leader of its unfinished study, without the sites of --without. A member leads it only in
-/// place of a leader that is left out.
-Result<std::unique_ptr<Node>> leadUnfinishedStudy(const StudyArguments& arguments)
+/// Returns this PC as a site of its unfinished study, without the sites of --without. A member resumes the study only
+/// without the leader, which it may have left out itself or by following another member.
+Result<std::unique_ptr<Node>> openUnfinishedStudy(const StudyArguments& arguments)
 {
     const std::optional<RememberedNodes> pcs = rememberedNodes();
     const bool wasLeader = pcs && pcs->isLeader();
     GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> node,
                       wasLeader ? Node::lead(arguments.node) : Node::join(arguments.node, {}));
     const NodeStatus status = node->status();
-    if (!status.leadsStudy() && std::ranges::count(arguments.without, status.studyLeader) == 0) {
+    const bool followsLeader = !wasLeader && status.studyLeader == status.nodes.front().name;
+    if (followsLeader && !std::ranges::contains(arguments.without, status.studyLeader)) {
         return error("%1 leads this study. Continue it there, and here run: gossiplab-cli join. If %1 stays away, add "
                      "--without %2",
                      {status.studyLeader, shellQuoted(status.studyLeader)});
@@ -188,6 +190,26 @@ Result<std::unique_ptr<Node>> leadUnfinishedStudy(const StudyArguments& argument
         GOSSIP_TRY(node->goOnWithout(site));
     }
     return node;
+}
+
+/// Resumes the study. A PC that follows another one does that whenever the other offers it, as the command `join` does.
+Result<Study> attendUnfinishedStudy(WatchedNode& node, const StudyOptions& options, bool consentsAlways)
+{
+    const auto isWaitingForOffer = [&node] {
+        const NodeStatus status = node->status();
+        const bool isPaused = !status.unfinishedFolder.empty() && status.approvedFolder.empty();
+        return isPaused && !status.leadsStudy() && !status.needsCode && !stopRequested();
+    };
+    while (true) {
+        while (isWaitingForOffer()) {
+            std::this_thread::sleep_for(kNodePollInterval);
+        }
+        Result<Study> study = node.attendStudy([&] { return node->resumeStudy(options); }, consentsAlways);
+        if (study || stopRequested() || !node->hasUnfinishedStudy() || node->status().leadsStudy()) {
+            return study;
+        }
+        printNews(study.error().str());
+    }
 }
 
 /// Prints why a study has stopped and, if it can be continued, how. Returns the exit code.
@@ -223,9 +245,9 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
     }
     std::unique_ptr<WatchedNode> node;
     if (isOnSeveralNodes) {
-        GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> leader,
-                          options.scenario ? Node::lead(arguments.node) : leadUnfinishedStudy(arguments));
-        node = std::make_unique<WatchedNode>(std::move(leader));
+        GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> opened,
+                          options.scenario ? Node::lead(arguments.node) : openUnfinishedStudy(arguments));
+        node = std::make_unique<WatchedNode>(std::move(opened));
     }
     const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
         if (!node) {
@@ -234,7 +256,7 @@ Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& argu
         if (complete.scenario) {
             return leadNewStudy(*node, complete, arguments);
         }
-        return node->attendStudy([&] { return (*node)->resumeStudy(complete); }, arguments.yes);
+        return attendUnfinishedStudy(*node, complete, arguments.yes);
     });
     if (!study) {
         return printStudyFailure(study.error(), options.folder, isOnSeveralNodes);
@@ -290,7 +312,7 @@ Result<Study> readStudyWithPrices(const CLI::App& command, const StudyArguments&
 }
 
 /// Continues the study on several PCs in PATH. Returns the exit code.
-Result<int> resumeAsLeader(const CLI::App& command, const StudyArguments& arguments)
+Result<int> resumeOnSeveralNodes(const CLI::App& command, const StudyArguments& arguments)
 {
     GOSSIP_TRY(remote::readApproval(arguments.node.folder));
     if (!hasConsentFor(arguments.path)) {
@@ -310,7 +332,7 @@ Result<int> revisitStudy(const CLI::App& command, const StudyArguments& argument
     // Until all sites have read their data, a study exists only as a consent.
     if (!isStudyFolder(arguments.path)) {
         GOSSIP_TRY(refuseOptions(command, {"--prices"}, "can be changed once the study has begun to train"));
-        return resumeAsLeader(command, arguments);
+        return resumeOnSeveralNodes(command, arguments);
     }
     GOSSIP_TRY_ASSIGN(const Study stored, readStudyWithPrices(command, arguments));
     if (!arguments.resume || stored.isComplete()) {
@@ -326,7 +348,7 @@ Result<int> revisitStudy(const CLI::App& command, const StudyArguments& argument
                         kExitDone);
     }
     if (stored.data.isOnSeveralNodes()) {
-        return resumeAsLeader(command, arguments);
+        return resumeOnSeveralNodes(command, arguments);
     }
     return runAndPrintStudy(command, arguments, {.folder = arguments.path}, /*isOnSeveralNodes=*/false);
 }

@@ -151,7 +151,8 @@ public:
 
     /// Takes \p site out of the unfinished study for good, whether that is running or not. The others train every fold
     /// again, so that scores, thresholds and models come from the same sites. A member can name only the PC that leads
-    /// the study. It then leads in its place, and leaves out the sites that do not follow within 15 s.
+    /// the study, or a site that is left out already. It then leads in that PC's place, and leaves out the sites that
+    /// do not follow within 15 s. If several members do that, all but one give way; see remote::StandIn.
     Result<void> goOnWithout(const std::string& site);
     /// Returns the latest run of the Lab, also after it has ended.
     [[nodiscard]] std::optional<JoinedRun> joinedRun() const;

@@ -187,14 +187,9 @@ RejectReason NodeNetwork::handleMessage(const Multiplexer::Arrival& arrival)
 RejectReason NodeNetwork::handleOtherLeader(const transport::PeerInfo& from, const LeaderHeartbeat& heartbeat)
 {
     const transport::Member sender{from.name, from.key};
-    const LeaderHeartbeat& latest = m_member.leaderHeartbeat();
-    // Nobody can take a study away from a leader that still offers it here.
-    const bool isLed = leads() || (m_member.isLeaderConnected() && latest.offer);
-    const bool wasLeftOut = std::ranges::count(latest.leftOut, from.name) > 0;
-    if (!isLed && !wasLeftOut && m_standIn.isCall(heartbeat, sender) && fitsMembers(heartbeat, m_members, m_ownKey) &&
-        m_standIn.follow(sender)) {
+    if (shouldFollow(heartbeat, sender) && m_standIn.follow(sender, heartbeat.leftOut)) {
+        endAttempts({});  // This PC may have been a stand-in itself.
         followLeader();
-        requestHeartbeats();
         return handleLeaderHeartbeat(0, heartbeat);
     }
     if (const std::optional<Heartbeat> answer = m_standIn.answerTo(heartbeat, sender)) {
@@ -202,6 +197,21 @@ RejectReason NodeNetwork::handleOtherLeader(const transport::PeerInfo& from, con
         return nullptr;
     }
     return kNotAllowed;
+}
+
+bool NodeNetwork::shouldFollow(const LeaderHeartbeat& call, const transport::Member& sender) const
+{
+    if (!m_standIn.isCall(call, sender) || !fitsMembers(call, m_members, m_ownKey)) {
+        return false;
+    }
+    const transport::Member leader = m_standIn.leaderAmong(m_members);
+    const LeaderHeartbeat& latest = leads() ? m_leader.announcedStudy() : m_member.leaderHeartbeat();
+    const bool isOffered = latest.offer && (leads() || m_member.isLeaderConnected());
+    if (std::ranges::contains(call.leftOut, leader.name)) {
+        // No PC can take a study away from a leader that still offers it here.
+        return !isOffered && !leads();
+    }
+    return !isOffered || m_standIn.precedes(sender, leader);
 }
 
 RejectReason NodeNetwork::handleFromLeader(const Envelope& envelope, const MessageBody& body)
@@ -250,6 +260,7 @@ RejectReason NodeNetwork::handleLeaderHeartbeat(std::uint64_t run, const LeaderH
     if (const std::optional<Heartbeat> answer = m_standIn.answerTo(heartbeat, m_standIn.leaderAmong(m_members))) {
         m_member.setStudyState(*heartbeat.offer, answer->metrics.state, answer->metrics.problem, {});
     }
+    m_standIn.recordLeftOut(heartbeat);
     m_member.recordLeaderHeartbeat(run, heartbeat);
     return nullptr;
 }
@@ -430,11 +441,17 @@ void NodeNetwork::setConsent(const std::optional<StudyOffer>& offer)
     requestHeartbeats();
 }
 
+std::vector<std::string> NodeNetwork::leftOut() const
+{
+    const Lock lock(m_mutex);
+    return m_standIn.leftOut();
+}
+
 Result<void> NodeNetwork::standIn(const StudyOffer& offer, const std::vector<std::string>& leftOut)
 {
     // The running study must never see this PC lead without an offer, which it would take for a pause.
     const Lock lock(m_mutex);
-    GOSSIP_TRY(m_standIn.follow({m_ownName, m_ownKey}));
+    GOSSIP_TRY(m_standIn.follow({m_ownName, m_ownKey}, leftOut));
     beginAttempt(offer, leftOut);
     return {};
 }
@@ -457,7 +474,9 @@ void NodeNetwork::announceRun(CommandLogPtr log)
 void NodeNetwork::announceStudy(const StudyOffer& offer, const std::vector<std::string>& leftOut)
 {
     const Lock lock(m_mutex);
-    beginAttempt(offer, leftOut);
+    if (leads()) {
+        beginAttempt(offer, leftOut);
+    }
 }
 
 void NodeNetwork::beginAttempt(const StudyOffer& offer, const std::vector<std::string>& leftOut)
@@ -471,6 +490,11 @@ void NodeNetwork::beginAttempt(const StudyOffer& offer, const std::vector<std::s
 void NodeNetwork::withdrawStudy(LocalizedText whyEnded)
 {
     const Lock lock(m_mutex);
+    endAttempts(std::move(whyEnded));
+}
+
+void NodeNetwork::endAttempts(LocalizedText whyEnded)
+{
     m_studyExchange.collectFrom({});
     m_leader.announceStudy({.nodes = {}, .whyStudyEnded = std::move(whyEnded)}, steadyS());
     requestHeartbeats();

@@ -61,6 +61,7 @@ public:
     void setProgress(std::optional<double> share);  ///< See Node::setProgress().
     [[nodiscard]] StudyExchange& studyExchange() { return m_studyExchange; }
     void setConsent(const std::optional<StudyOffer>& offer);  ///< See StandIn::setConsent().
+    [[nodiscard]] std::vector<std::string> leftOut() const;   ///< See StandIn::leftOut().
     /// Makes this member lead the study of its consent, and announces that.
     Result<void> standIn(const StudyOffer& offer, const std::vector<std::string>& leftOut);
 
@@ -69,7 +70,8 @@ public:
     void invite();  ///< See Node::invite().
     /// Sends a proposal or a run to its nodes. Null withdraws a proposal.
     void announceRun(CommandLogPtr log);
-    /// Asks the members of \p offer except those \p leftOut, begins a new attempt, and lets the code expire.
+    /// Asks the members of \p offer except those \p leftOut, begins a new attempt, and lets the code expire. It
+    /// has no effect on a stand-in that has just given way to another.
     void announceStudy(const StudyOffer& offer, const std::vector<std::string>& leftOut);
     /// \param whyEnded  Empty if the study can be resumed.
     void withdrawStudy(LocalizedText whyEnded);
@@ -87,6 +89,9 @@ private:
     /// Handles a heartbeat of a PC that leads a study, but is not the one that this PC follows.
     RejectReason handleOtherLeader(const transport::PeerInfo& from, const LeaderHeartbeat& heartbeat)
         GOSSIP_REQUIRES(m_mutex);
+    /// Returns true if this PC is to follow the \p sender of \p call instead of the PC that leads its study now.
+    [[nodiscard]] bool shouldFollow(const LeaderHeartbeat& call, const transport::Member& sender) const
+        GOSSIP_REQUIRES(m_mutex);
     RejectReason handleFromLeader(const Envelope& envelope, const MessageBody& body) GOSSIP_REQUIRES(m_mutex);
     RejectReason handleLeaderHeartbeat(std::uint64_t run, const LeaderHeartbeat& heartbeat) GOSSIP_REQUIRES(m_mutex);
     RejectReason handleManifest(std::uint64_t run, const RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
@@ -95,6 +100,7 @@ private:
     [[nodiscard]] bool leads() const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool hasStandIn() const GOSSIP_REQUIRES(m_mutex);
     void beginAttempt(const StudyOffer& offer, const std::vector<std::string>& leftOut) GOSSIP_REQUIRES(m_mutex);
+    void endAttempts(LocalizedText whyEnded) GOSSIP_REQUIRES(m_mutex);
     void tickSessions() GOSSIP_REQUIRES(m_mutex);
     void sendAsMember() GOSSIP_REQUIRES(m_mutex);
     void sendAsLeader(bool isHeartbeatDue) GOSSIP_REQUIRES(m_mutex);

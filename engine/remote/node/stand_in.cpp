@@ -10,8 +10,9 @@ namespace gossip::remote {
 
 StandIn::StandIn(const std::string& nodeFolder) : m_path(pathIn(nodeFolder))
 {
-    constexpr std::size_t kMaxBytes = 1 << 12;
-    m_record = fromBytes<Record>(platform::readFile(m_path, kMaxBytes).value_or("")).value_or(Record());
+    constexpr std::size_t kMaxBytes = 1 << 16;
+    const std::string bytes = platform::readFile(m_path, kMaxBytes).value_or("");
+    m_record = fromBytes<Record>(bytes).value_or(fromBytes<RecordOfVersion5>(bytes).value_or(RecordOfVersion5()));
 }
 
 void StandIn::setConsent(const std::optional<StudyOffer>& offer)
@@ -20,19 +21,32 @@ void StandIn::setConsent(const std::optional<StudyOffer>& offer)
     if (offer) {
         m_offer = *offer;
         m_isFollowed = offer->id == m_record.study;
+        m_leftOut = m_isFollowed ? m_record.leftOut : std::vector<std::string>();
     }
 }
 
-Result<void> StandIn::follow(const transport::Member& site)
+Result<void> StandIn::follow(const transport::Member& site, const std::vector<std::string>& leftOut)
 {
     if (!m_hasConsent) {
         return error(GOSSIP_TEXT("This PC takes part in no unfinished study."));
     }
-    const Record record{m_offer.id, site};
+    const Record record{m_offer.id, site, leftOut};
     GOSSIP_TRY(platform::writeFileAtomically(m_path, toBytes(record), platform::FileReaders::owner));
     m_record = record;
+    m_leftOut = leftOut;
     m_isFollowed = true;
     return {};
+}
+
+void StandIn::recordLeftOut(const LeaderHeartbeat& heartbeat)
+{
+    if (heartbeat.offer != m_offer || heartbeat.leftOut == m_leftOut) {
+        return;
+    }
+    m_leftOut = heartbeat.leftOut;
+    if (m_isFollowed) {
+        (void)follow(m_record.site, heartbeat.leftOut);  // If that cannot be stored, it still holds until a restart.
+    }
 }
 
 void StandIn::update(bool isAnnouncing, double nowS)
@@ -53,13 +67,23 @@ transport::Member StandIn::leaderAmong(const std::vector<transport::Member>& mem
     return members.empty() ? transport::Member() : members.front();
 }
 
+bool StandIn::isLeftOut(const transport::Member& site) const
+{
+    return site == m_offer.members.front() || std::ranges::contains(m_leftOut, site.name);
+}
+
 bool StandIn::isCall(const LeaderHeartbeat& call, const transport::Member& sender) const
 {
-    if (!m_hasConsent || call.offer != m_offer) {
+    if (!m_hasConsent || call.offer != m_offer || isLeftOut(sender)) {
         return false;
     }
     const std::vector<transport::Member> sites = m_offer.sitesWithout(call.leftOut);
     return std::ranges::count(sites, sender) > 0 && std::ranges::count(sites, m_offer.members.front()) == 0;
+}
+
+bool StandIn::precedes(const transport::Member& first, const transport::Member& second) const
+{
+    return std::ranges::find(m_offer.members, first) < std::ranges::find(m_offer.members, second);
 }
 
 bool StandIn::maySend(const Payload& payload) const
@@ -73,6 +97,10 @@ bool StandIn::maySend(const Payload& payload) const
 std::optional<Heartbeat> StandIn::answerTo(const LeaderHeartbeat& heartbeat, const transport::Member& sender) const
 {
     if (!heartbeat.offer || heartbeat.offer->id != m_record.study || sender == m_record.site) {
+        return std::nullopt;
+    }
+    const bool canStillFollow = m_hasConsent && m_isFollowed && !isLeftOut(sender);
+    if (canStillFollow) {
         return std::nullopt;
     }
     const LocalizedText news{GOSSIP_TEXT("%1 has gone on with the study without %2."),

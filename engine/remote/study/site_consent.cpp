@@ -101,6 +101,14 @@ LocalizedText wentOnWithoutText()
     return {GOSSIP_TEXT("The study has gone on without this PC. The leader can ask for a new one."), {}};
 }
 
+std::vector<std::string> withSite(std::vector<std::string> names, const std::string& site)
+{
+    if (!std::ranges::contains(names, site)) {
+        names.push_back(site);
+    }
+    return names;
+}
+
 bool isAnyNodeReportingOn(const StudyOffer& offer, const NodeTable& table)
 {
     return std::ranges::any_of(table.byName(),
@@ -268,32 +276,36 @@ Result<void> SiteConsent::goOnWithout(const std::string& site)
     if (!m_approval) {
         return error(GOSSIP_TEXT("This PC takes part in no unfinished study."));
     }
-    Approval approval = *m_approval;
-    const StudyOffer& offer = approval.consent.offer;
+    const StudyOffer offer = m_approval->consent.offer;
     if (site == status.self || std::ranges::count(offer.members, site, &transport::Member::name) == 0) {
         return error(GOSSIP_TEXT("No other site of this study is called %1."), {site});
     }
-    std::vector<std::string> names{site};
-    if (!status.leadsStudy()) {
-        if (site != status.studyLeader) {
-            return error(GOSSIP_TEXT("%1 leads this study, so only there can it go on without %2."),
-                         {status.studyLeader, site});
-        }
-        names = m_network.leaderHeartbeat().leftOut;
-        std::erase(names, status.self);
-        names.insert(names.end(), {site, offer.members.front().name});
+    if (status.leadsStudy()) {
+        return storeLeftOut(withSite(m_approval->leftOut, site));
     }
-    for (const std::string& name : names) {
-        if (std::ranges::count(approval.leftOut, name) == 0) {
-            approval.leftOut.push_back(name);
-        }
+    std::vector<std::string> leftOut = m_network.leftOut();
+    std::erase(leftOut, status.self);
+    if (site == status.studyLeader) {
+        GOSSIP_TRY(storeLeftOut(withSite(withSite(leftOut, site), offer.members.front().name)));
+        GOSSIP_TRY(m_network.standIn(offer, m_approval->leftOut));
+        m_reachedByS = transport::steadyS() + kReachS;
+        return {};
     }
+    // The user at another site may have been quicker, and this PC follows that one already.
+    const bool isDone = site == offer.members.front().name || std::ranges::contains(leftOut, site);
+    if (!isDone) {
+        return error(GOSSIP_TEXT("%1 leads this study, so only there can it go on without %2."),
+                     {status.studyLeader, site});
+    }
+    return {};
+}
+
+Result<void> SiteConsent::storeLeftOut(const std::vector<std::string>& names)
+{
+    Approval approval = *m_approval;
+    approval.leftOut = names;
     GOSSIP_TRY(store(approval));
     m_approval = approval;
-    if (!status.leadsStudy()) {
-        GOSSIP_TRY(m_network.standIn(offer, approval.leftOut));
-        m_reachedByS = transport::steadyS() + kReachS;
-    }
     return {};
 }
 
@@ -303,12 +315,16 @@ void SiteConsent::leaveOutUnreached()
         return;
     }
     m_reachedByS = std::numeric_limits<double>::infinity();
-    const LeaderHeartbeat announced = m_network.leaderHeartbeat();
     const NodeTable table = m_network.table();
-    const StudyOffer offer = announced.offer.value_or(StudyOffer());
-    for (const transport::Member& site : offer.sitesWithout(announced.leftOut)) {
+    const Lock lock(m_mutex);
+    if (!m_approval || !m_network.status().leadsStudy()) {
+        return;
+    }
+    const StudyOffer offer = m_approval->consent.offer;
+    for (const transport::Member& site : offer.sitesWithout(m_approval->leftOut)) {
         if (!table.hasReportedOn(offer.id, site.name)) {
-            (void)goOnWithout(site.name);  // If that cannot be stored, the study waits for the site as for any other.
+            // If that cannot be stored, the study waits for the site as for any other.
+            (void)storeLeftOut(withSite(m_approval->leftOut, site.name));
         }
     }
 }

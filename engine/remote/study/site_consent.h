@@ -71,6 +71,8 @@ private:
                    const std::function<bool()>& shouldWait);
     /// Returns true once after each tryAgain().
     bool takeRetryRequest(const StudyOffer& offer);
+    /// Stores the sites without which this PC leads the study, which announceSites() then tells the others.
+    Result<void> storeLeftOut(const std::vector<std::string>& names) GOSSIP_REQUIRES(m_mutex);
     /// Leaves out the sites that have not followed this stand-in in time.
     void leaveOutUnreached();
     /// On the leader, announces the study, and again whenever a site has been left out or removed.

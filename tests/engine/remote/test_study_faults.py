@@ -70,11 +70,22 @@ def follow_advice(c, lost):
     c.launch("A", *shlex.split(command), "--quiet")
 
 
-def take_over(c, site, leader="A"):
-    """Does what the member `site` says about going on without its leader."""
+def advice_of(c, site, leader="A"):
+    """Returns the command with which the member `site` goes on without its leader."""
     command = c.says(site, f"To go on without {leader}, press Ctrl-C and run: gossiplab-cli (.*)\n")[1]
+    return *shlex.split(command), "--quiet", "--yes"
+
+
+def take_over(c, site, leader="A"):
+    command = advice_of(c, site, leader)
     c.stop(site)
-    c.launch(site, *shlex.split(command), "--quiet", "--yes")
+    c.launch(site, *command)
+
+
+def interrupt(c, site):
+    """Stops a member that runs the command `study`."""
+    c.processes[site].send_signal(signal.SIGINT)
+    c.ends(site, 130)
 
 
 def assert_has_model(c, site):
@@ -354,6 +365,114 @@ class LostLeader(unittest.TestCase):
             study_results(c)
             final = read_study(c, "B")["arms"]["local"]["by_site"][1]
             self.assertEqual(*([point["threshold"] for point in each["curve"]] for each in (early[0], final)))
+
+
+class SeveralStandIns(unittest.TestCase):
+    """The users at several members follow the advice to go on without the leader."""
+
+    def lose_leader(self, c):
+        """Returns the command that each member advises."""
+        write_tables(c)
+        begin_study(c)
+        until(lambda: all(trainings(c, site) >= 1 for site in c.names), "the first training")
+        c.kill("A")
+        return {site: advice_of(c, site) for site in c.names[1:]}
+
+    def assert_finish_together(self, c, sites, missing=("A",)):
+        for site in sites:
+            c.ends(site, seconds=240)
+            self.assertNotIn("has gone on with the study without", c.log(site))
+            study = read_study(c, site)
+            self.assertTrue(study["is_complete"])
+            self.assertEqual(study["data"]["missing_sites"], list(missing))
+            self.assertEqual(missed(study), missed(read_study(c, sites[0])))
+            assert_has_model(c, site)
+
+    def begin_apart(self, c, commands):
+        """Each site leads before it can hear any other, as if all had begun at the same moment."""
+        for site in commands:
+            c.stop(site)
+        c.switch.cuts = set().union(*map(c.switch.cable, commands))
+        for site, command in commands.items():
+            c.launch(site, *command)
+        for site in commands:
+            c.says(site, "The study goes on without A\n")
+
+    @needs_lines
+    def test_two_members_go_on_one_after_the_other(self):
+        for first, second in "BC", "CB":
+            with self.subTest(first=first), Cluster("ABC", lines=True) as c:
+                commands = self.lose_leader(c)
+                for site in first, second:
+                    c.stop(site)
+                for site in first, second:
+                    c.launch(site, *commands[site])
+                    c.says(site, "The study goes on without A\n")
+                self.assert_finish_together(c, "BC")
+
+    @needs_lines
+    def test_three_members_go_on_at_once_and_outlast_a_pause_of_the_one_that_leads(self):
+        with Cluster("ABCD", lines=True) as c:
+            commands = self.lose_leader(c)
+            self.begin_apart(c, commands)
+            c.switch.cuts = set()
+            for site in "CD":
+                c.says(site, f"Joined B as {site}")
+            interrupt(c, "B")
+            for site in "CD":
+                c.says(site, "B is not running the study now")
+            c.launch("B", *commands["B"])
+            self.assert_finish_together(c, "BCD")
+
+    @needs_lines
+    def test_a_follower_changes_over_with_its_stand_in(self):
+        with Cluster("ABCD", lines=True) as c:
+            commands = self.lose_leader(c)
+            c.stop("B")
+            take_over(c, "C")
+            c.says("D", "Joined C as D")
+            c.launch("B", *commands["B"])
+            c.says("D", "Joined B as D")
+            self.assert_finish_together(c, "BC")
+            c.says("D", "Study ended")
+
+    @needs_lines
+    def test_the_advice_still_holds_for_a_member_that_has_followed_another_meanwhile(self):
+        with Cluster("ABCD", lines=True) as c:
+            commands = self.lose_leader(c)
+            take_over(c, "B")
+            for site in "CD":
+                c.says(site, f"Joined B as {site}")
+            c.stop("C")
+            c.launch("C", *commands["C"])
+            c.says("C", "Joined B as C")
+            c.kill("B")
+            commands = {site: advice_of(c, site, leader="B") for site in "CD"}
+            interrupt(c, "C")
+            c.launch("C", *commands["C"])
+            c.says("D", "Joined C as D")
+            c.stop("D")
+            c.launch("D", *commands["D"])
+            self.assert_finish_together(c, "CD", missing="AB")
+
+    @needs_lines
+    def test_a_stand_in_that_was_left_out_does_not_get_the_study_back(self):
+        with Cluster("ABCD", lines=True) as c:
+            commands = self.lose_leader(c)
+            take_over(c, "B")
+            for site in "CD":
+                c.says(site, f"Joined B as {site}")
+            c.kill("B")
+            take_over(c, "C", leader="B")
+            c.says("D", "Joined C as D")
+            c.kill("C")
+            c.kill("D")
+            start_again(c, "D")
+            c.launch("B", *commands["B"])
+            c.says("B", "C has gone on with the study without B")
+            c.launch("C", *commands["C"])
+            self.assertEqual(study_results(c, "CD")["data"]["missing_sites"], ["A", "B"])
+            interrupt(c, "B")
 
 
 class SiteErrors(unittest.TestCase):
