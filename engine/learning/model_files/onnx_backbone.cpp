@@ -297,7 +297,8 @@ void GraphBuilder::addGoodClassLogit(const LayerSpec& head, const std::string& d
     addWithConstant("Add", perClass(kExcludedLogit, 0.0F), {1, head.units});
     addLogSumExp(head.units);
     addNode("Sub", {defect});
-    addWithConstant("MatMul", perClass(1.0F, 0.0F), {1, head.units});
+    // OpenVINO would take a second MatMul here for attention, which it computes in bfloat16 if it has few threads.
+    addWithConstant("Mul", perClass(1.0F, 0.0F), {1, head.units});
     addNode("Add", {defectLogits});
 }
 
