@@ -4,6 +4,7 @@
 #include "engine/core/checksum.h"
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/text/format.h"
+#include "engine/core/vector_ops.h"
 #include "engine/learning/model_files/exported_texts.h"
 #include "engine/learning/model_files/image_fit.h"
 #include "engine/learning/model_files/model_description.h"
@@ -16,6 +17,7 @@
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -185,6 +187,45 @@ std::string filledExample(std::string text, const ExampleOutputs& outputs)
     return text;
 }
 
+/// Returns the statistics of each product at the model's site, or else those of all its rows.
+std::vector<data::Standardization> nominalValuesOf(const TrainedModel& model)
+{
+    const std::size_t columns = model.sampleShape().size();
+    const auto fitsRow = [columns](const data::Standardization& product) {
+        return product.mean.size() == columns && product.deviation.size() == columns;
+    };
+    std::vector<data::Standardization> products;
+    for (const SiteCalibration& site : model.sites()) {
+        if (site.name == model.calibration->site) {
+            std::ranges::copy_if(site.scaling.byProduct, std::back_inserter(products), fitsRow);
+        }
+    }
+    if (products.empty()) {
+        return {model.sampleStatistics()};
+    }
+    return products;
+}
+
+/// The rows differ only as much as good parts do, so a runtime that rounds those differences away gets them wrong.
+TableCheck checkAround(const data::SiteScaling& nominal, const ModelFile& model)
+{
+    TableCheck check{.scaling = nominal};
+    for (const float deviations : {-2.0F, 0.0F, 2.0F}) {
+        LabeledSamples row;
+        row.labels = {0};
+        for (std::size_t i = 0; i < nominal.mean.size(); ++i) {
+            row.values.push_back(nominal.mean[i] + deviations * nominal.deviation[i]);
+        }
+        std::vector<float> probabilities = model.predict(row, 0, &nominal).probabilities;
+        // JSON cannot hold the answer of a model that has diverged.
+        if (allFinite(probabilities)) {
+            check.rows.emplace_back(row.values.begin(), row.values.end());
+            check.probabilities.push_back(std::move(probabilities));
+        }
+    }
+    return check;
+}
+
 }  // namespace
 
 Result<ExportExamples> exportExamples(const TrainedModel& model)
@@ -200,6 +241,21 @@ Result<ExportExamples> exportExamples(const TrainedModel& model)
     return ExportExamples{.python = filledExample(kPythonExample, outputs),
                           .cpp = filledExample(kCppExample, outputs),
                           .image = ppmOf(image)};
+}
+
+Result<std::vector<TableCheck>> tableChecks(const TrainedModel& model)
+{
+    std::vector<TableCheck> checks;
+    if (model.table() == nullptr) {
+        return checks;
+    }
+    GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(model));
+    for (const data::Standardization& nominal : nominalValuesOf(model)) {
+        if (TableCheck check = checkAround(nominal, *compiled); !check.rows.empty()) {
+            checks.push_back(std::move(check));
+        }
+    }
+    return checks;
 }
 
 }  // namespace gossip

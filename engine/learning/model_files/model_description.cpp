@@ -167,6 +167,29 @@ Description describeTablePreprocessing(const TablePreprocessing& stored, const T
           "If takes_scaling is true, pass both lists as the inputs mean and deviation. Products require this."}}};
 }
 
+Description describeSelfCheck(const TrainedModel& model, std::span<const TableCheck> checks)
+{
+    Description cases = Description::array();
+    for (const TableCheck& check : checks) {
+        Description inputs{{kTableInputName, check.rows}};
+        // Without products, the graph has the scaling of the model's site as its default.
+        if (model.hasProducts()) {
+            const Description scaling = describeScalingInputs(model, check.scaling);
+            for (const auto& [name, values] : scaling.items()) {
+                inputs[name] = Description(check.rows.size(), values);
+            }
+        }
+        cases.push_back({{"inputs", std::move(inputs)}, {kProbabilitiesOutputName, check.probabilities}});
+    }
+    // A runtime that only rounds standardized values stays within this, and moves a score by at most about 0.05.
+    return {{"rule", "Pass the inputs of each case as float32. If a probability differs by more than "
+                     "absolute_tolerance + relative_tolerance times the expected one, the runtime has lost precision, "
+                     "and its verdicts are wrong."},
+            {"relative_tolerance", 0.05},
+            {"absolute_tolerance", 1e-6},
+            {"cases", std::move(cases)}};
+}
+
 /// Returns null for a table whose columns are not known.
 Description describePreprocessing(const TrainedModel& model)
 {
@@ -281,7 +304,8 @@ void addFixedSizeInterface(Description& description, const TrainedModel& model, 
 
 }  // namespace
 
-std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx)
+std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx,
+                          std::span<const TableCheck> checks)
 {
     Description description{{"format", kModelDescriptionFormat},
                             {"schema_version", kDescriptionVersion},
@@ -294,6 +318,9 @@ std::string describeModel(const TrainedModel& model, const OnnxOptions& options,
             "The authors of Gossip Lab claim no rights in this model. The examples are under MIT-0.";
     } else {
         addFixedSizeInterface(description, model, options);
+    }
+    if (!checks.empty()) {
+        description["self_check"] = describeSelfCheck(model, checks);
     }
     description[kProvenanceName] = model.origin.provenance;
     for (const SiteCalibration& site : model.sites()) {

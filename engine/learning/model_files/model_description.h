@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/learning/model_files/export_examples.h"
 #include "engine/learning/model_files/onnx_writer.h"
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -16,6 +18,8 @@ inline constexpr const char* kModelDescriptionFormat = "gossiplab-model";
 /// input and outputs, and how a file becomes its input. resources/docs/files.md defines the keys, and predict.py reads
 /// them.
 /// \param onnx  The result of toOnnx() for \p model and \p options.
-std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx);
+/// \param checks  The result of tableChecks() for \p model.
+std::string describeModel(const TrainedModel& model, const OnnxOptions& options, std::string_view onnx,
+                          std::span<const TableCheck> checks);
 
 }  // namespace gossip

@@ -86,7 +86,8 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
                                             const OnnxOptions& options)
 {
     GOSSIP_TRY_ASSIGN(std::string onnx, toOnnx(model, options));
-    std::string description = describeModel(model, options, onnx);
+    GOSSIP_TRY_ASSIGN(const std::vector<TableCheck> checks, tableChecks(model));
+    std::string description = describeModel(model, options, onnx, checks);
     std::vector<ExportedFile> files;
     files.push_back({path, std::move(onnx)});
     if (model.lacksBackbone()) {

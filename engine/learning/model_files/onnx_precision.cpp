@@ -4,7 +4,8 @@
 // With its three digits, bfloat16 cannot tell 1500.1 from 1500.3 in a table, and its noise makes a good image look
 // unusual, so most good parts would be rejected. ONNX has no way to ask for a precision. But OpenVINO keeps float32 in
 // all that leads to the angles of a rotary position embedding, so the graph ends with one that has no effect.
-// test_exported_runtimes.py fails if a version of OpenVINO no longer does that.
+// test_exported_runtimes.py fails if a version of OpenVINO no longer does that. Versions before 2026.4 do it only in
+// part, and 2023.3 not at all, so an export also has tableChecks().
 #include "engine/learning/model_files/onnx_expression.h"
 
 #include <limits>

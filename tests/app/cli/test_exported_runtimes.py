@@ -8,12 +8,13 @@ import os
 import pathlib
 import random
 import re
+import subprocess
 import sys
 import unittest
 
 import test_study  # It switches to the Python that has the runtimes.
 from test_exported_graph import SAMPLE_OUTPUT, SCRIPT, description, load, noise, predicted, save, train
-from test_study import CLI, WEIGHTS, run, study, write_csv
+from test_study import CLI, WEIGHTS, rows_of, run, study, write_csv
 
 # Importing OpenVINO's converter would send telemetry. The runtime needs neither.
 sys.modules["openvino.tools.ovc"] = sys.modules["openvino_telemetry"] = None
@@ -29,10 +30,15 @@ DRAW = np.random.default_rng(2)
 def runtimes(appended=b""):
     """Returns a function for each runtime, which takes the inputs of m.onnx and returns its outputs by name."""
     core, session = openvino.Core(), load(appended)
-    compiled = core.compile_model(core.read_model(pathlib.Path("m.onnx").read_bytes() + appended), "CPU")
     names = [output.name for output in session.get_outputs()]
+
+    def in_openvino(**settings):
+        compiled = core.compile_model(core.read_model(pathlib.Path("m.onnx").read_bytes() + appended), "CPU", settings)
+        return lambda inputs: (lambda outputs: {name: outputs[name] for name in names})(compiled(inputs))
+
+    # Which nodes OpenVINO fuses, and so their precision, depends on its number of threads.
     return {"ONNX Runtime": lambda inputs: dict(zip(names, session.run(names, inputs))),
-            "OpenVINO": lambda inputs: (lambda outputs: {name: outputs[name] for name in names})(compiled(inputs))}
+            "OpenVINO": in_openvino(), "OpenVINO on one thread": in_openvino(INFERENCE_NUM_THREADS=1)}
 
 
 def pixels_of(file):
@@ -74,7 +80,7 @@ class Runtimes(test_study.InFolder):
             for each, row in zip(found, rows):
                 if abs(float(row["score"]) - float(row["threshold"])) > tolerance:
                     self.assertEqual(["OK", "NG"][each["verdict"][0]], row["verdict"], name)
-            self.assertAlmostEqual(runtime({"image": pixels_of("m.onnx.example.ppm")})["score"][0], announced_score(), delta=0.01)
+            self.assertAlmostEqual(runtime({"image": pixels_of("m.onnx.example.ppm")})["score"][0], announced_score(), delta=0.01, msg=name)
         os.mkdir("fixed")
         os.chdir("fixed")
         run(CLI, "export", "../r", "m.onnx", "--fixed-size")
@@ -89,7 +95,7 @@ class Runtimes(test_study.InFolder):
     @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
     def test_a_pretrained_model(self):
         # The discs are so alike that the study must give up its integers.
-        self.check_study_of_discs(0.05, f"model.backbone={WEIGHTS}", "dataset.import.size=[56,84]", "stop.steps=300")
+        self.check_study_of_discs(0.02, f"model.backbone={WEIGHTS}", "dataset.import.size=[56,84]", "stop.steps=300")
 
     @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
     def test_a_threshold_from_integers_holds_for_floats(self):
@@ -123,6 +129,29 @@ class Runtimes(test_study.InFolder):
                     inputs.update({key: np.float32([sample[4][key] for sample in samples]) for key in ("mean", "deviation")})
                 for name, runtime in runtimes().items():
                     self.check_scores(name, [*map(score_of, runtime(inputs)["probabilities"])], predicted("new.csv"), 0.02)
+                    self.assertEqual(self_check(runtime), [True] * len(products), name)
+
+    def test_the_self_check_of_a_table_fails_if_its_rows_are_rounded(self):
+        # The rows are rounded as in OpenVINO 2023.3. That leaves the mean 1504 as it is, and the product P intact.
+        draw = random.Random(1)
+        for products, passed in ({"P": 1500}, [False]), ({"P": 1504}, [False]), ({"P": 0, "Q": 1500}, [True, False]):
+            with self.subTest(products=products):
+                write_csv("t.csv", [[product, f"{draw.gauss(length + 0.8 * (number % 3 == 0), 0.15):.3f}", "OK" if number % 3 else "NG"]
+                                    for product, length in products.items() for number in range(150)], ["product", "length", "result"])
+                folder = f"r{len(os.listdir())}"
+                study("t.csv", folder, "--set=stop.steps=150")
+                run(CLI, "export", folder, "m.onnx")
+                self.assertEqual(len(rows_of(run(sys.executable, "m.onnx.py", "t.csv"))), 150 * len(products))
+                model = onnx.load("m.onnx")
+                for node in model.graph.node:
+                    node.input[:] = ["rounded" if name == "rows" else name for name in node.input]
+                model.graph.node.insert(0, onnx.helper.make_node("Cast", ["short"], ["rounded"], to=onnx.TensorProto.FLOAT))
+                model.graph.node.insert(0, onnx.helper.make_node("Cast", ["rows"], ["short"], to=onnx.TensorProto.BFLOAT16))
+                onnx.save(model, "m.onnx")
+                self.assertEqual(self_check(runtimes()["ONNX Runtime"]), passed)
+                ended = subprocess.run([sys.executable, "m.onnx.py", "t.csv"], capture_output=True, text=True)
+                self.assertEqual((ended.returncode, ended.stdout), (1, ""))
+                self.assertIn("fails its self-check", ended.stderr)
 
     def test_every_size_crop_and_fit_gives_the_same_sample(self):
         sizes = [(1, 1), (2, 1), (9, 12), (18, 24), (19, 25), (5, 400), (240, 320), (1080, 1920), (3648, 5472), (40000, 12)]
@@ -130,7 +159,7 @@ class Runtimes(test_study.InFolder):
         for (fit, color), crop in itertools.product({"pad": "gray", "stretch": "rgb", "cut": "rgb"}.items(),
                                                     ([0, 0, 1, 1], [0.131, 0.05, 0.977, 0.81])):
             train(["OK", "NG"], "size=[18,24]", f"fit={fit}", f"crop={crop}", f"color={color}")
-            reference, other = runtimes(SAMPLE_OUTPUT).values()  # test_exported_graph.py checks the first.
+            reference, other, _ = runtimes(SAMPLE_OUTPUT).values()  # test_exported_graph.py checks the first.
             for image in images:
                 with self.subTest(fit=fit, crop=crop, size=image.shape):
                     expected, found = reference({"image": image}), other({"image": image})
@@ -202,6 +231,13 @@ class Runtimes(test_study.InFolder):
             onnx.save(model, "m.onnx")
             printed = float(run(sys.executable, "m.onnx.example.py").split()[1].rstrip(","))
             self.assertGreater(abs(printed - announced_score()), 0.01, fit)
+
+
+def self_check(runtime):
+    """Follows the rule in the description of a table's model, and returns whether each case has passed."""
+    check = description()["self_check"]
+    return [np.allclose(runtime({name: np.float32(values) for name, values in case["inputs"].items()})["probabilities"],
+                        case["probabilities"], check["relative_tolerance"], check["absolute_tolerance"]) for case in check["cases"]]
 
 
 def announced_score():
