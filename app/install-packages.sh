@@ -6,10 +6,11 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: app/install-packages.sh run|mpi|test|lint|full [--list]
+usage: app/install-packages.sh run|mpi|tarball|test|lint|full [--list]
 
   run     what building and running the lab needs
   mpi     the same, and OpenMPI for runs on a compute cluster
+  tarball the same as run, and what the tarball brings along for other systems
   test    the same as run, and what tests/run.sh needs
   lint    the same as run, and what tests/lint.sh needs
   full    all that, and what tests/run.sh --full and the measurements need: PyTorch, clang, Google Benchmark, and the
@@ -59,7 +60,7 @@ install_packages() {
 
 what=${1:-}
 case "$what" in
-    run | mpi | test | lint | full) ;;
+    run | mpi | tarball | test | lint | full) ;;
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
@@ -77,6 +78,9 @@ if [[ $what == full ]]; then
     packages+=(xvfb x11-utils busybox-static)   # The tarball is tried on a real X server, in a system without glibc.
     packages+=(libbenchmark-dev python3-torch clang-22 libclang-rt-22-dev llvm-22
         lintian appstream desktop-file-utils shared-mime-info bash-completion)
+fi
+if [[ $what == tarball || $what == full ]]; then
+    packages+=(fcitx5-frontend-qt6)   # Qt itself has an input plugin only for IBus.
 fi
 if [[ $what == mpi || $what == full ]]; then
     packages+=(openmpi-bin libopenmpi-dev)

@@ -16,7 +16,7 @@ HELP
 app=$(dirname "$(realpath "${BASH_SOURCE[0]}")")/..
 if [[ $# -eq 0 ]]; then
     cd "$app/.."
-    app/install-packages.sh run
+    app/install-packages.sh tarball
     cmake --preset release -DGOSSIP_GUI=ON
     cmake --build --preset release --parallel "$(nproc)" --target gossiplab gossiplab-cli
     set -- build/release build
@@ -61,7 +61,8 @@ add_plugins_and_fonts() {
     local qtpaths=/usr/lib/qt6/bin/qtpaths plugins
     plugins=$($qtpaths --query QT_INSTALL_PLUGINS)
     bundle plugins/platforms "$plugins"/platforms/libq{xcb,offscreen}.so
-    bundle plugins/platforminputcontexts "$plugins"/platforminputcontexts/lib{compose,ibus}*.so
+    # The user's own input plugins do not fit the bundled Qt. These reach the input method over D-Bus.
+    bundle plugins/platforminputcontexts "$plugins"/platforminputcontexts/lib{compose,ibus,fcitx5}*.so
     bundle plugins/imageformats "$plugins"/imageformats/libq{jpeg,svg,webp}.so
     bundle plugins/iconengines "$plugins"/iconengines/libqsvgicon.so
     bundle translations "$($qtpaths --query QT_INSTALL_TRANSLATIONS)/qtbase_ja.qm"

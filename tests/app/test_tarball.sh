@@ -36,7 +36,7 @@ make_bare_system() {
 }
 
 as_user() {
-    env -i HOME=/home/user PATH=/home/user:/usr/bin LANG=C.UTF-8 DISPLAY="${display:-}" \
+    env -i HOME=/home/user PATH=/home/user:/usr/bin LANG=C.UTF-8 DISPLAY="${display:-}" QT_IM_MODULE=fcitx \
         "$(command -v chroot)" --userspec=12345:12345 "$bare" /bin/sh -c 'cd && exec "$@"' sh "$@"
 }
 
@@ -66,7 +66,8 @@ ln -s "$lab"/bin/gossiplab{,-cli} "$home"
 chown 12345:12345 "$home"
 
 echo "The licenses of the bundled libraries and fonts are included."
-for license in 'libqt6core6*.copyright' 'libdnnl*.copyright' fonts-noto-cjk.copyright common-licenses/GPL-3; do
+for license in 'libqt6core6*.copyright' 'libdnnl*.copyright' fonts-noto-cjk.copyright common-licenses/GPL-3 \
+    fcitx5-frontend-qt6.copyright 'libfcitx5-qt6*.copyright'; do
     compgen -G "$bare$lab/share/doc/gossiplab/bundled/$license" >/dev/null || fail "$license is missing"
 done
 
@@ -95,7 +96,7 @@ done
 as_user gossiplab-cli data images --quiet --csv samples.csv
 [[ $(grep -cE '\.jpg,.*(train|validation|test)' "$home/samples.csv") -eq 20 ]] || fail "not all images were imported"
 
-echo "The window opens on an X server, and finds the plugin for those images."
+echo "The window opens on an X server, and finds the plugins for those images and for the input method Fcitx."
 Xvfb -displayfd 3 -screen 0 1600x1000x24 3>"$work/display" &
 xvfb=$!
 trap 'kill $xvfb; wait $xvfb' EXIT   # The server removes its socket when it ends in order.
@@ -105,4 +106,5 @@ as_user gossiplab images &
 window=$!
 wait_until has_window
 wait_until window_has_loaded imageformats/libqjpeg.so
+wait_until window_has_loaded platforminputcontexts/libfcitx5platforminputcontextplugin.so
 kill -0 $window || fail "the window closed by itself"
