@@ -227,7 +227,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += siteRows(summary, data, resolved.evaluation.metric);
     if (!summary.classes.empty()) {
         report::Table classes = report::classTable(summary.classes, false, summary.classes.size());
-        classes.title = {"The exported model, by class:", {}};
+        classes.title = {"The final model, by class:", {}};
         text += blocksText({classes});
     }
     return text + padded("Written to", kSummaryIndent) + folder + "\n";  // A path must not be wrapped.

@@ -57,7 +57,7 @@ std::string trialFolder(const std::string& folder, const Trial& run)
 Result<void> compare::checkCanContinue(const std::string& folder)
 {
     const std::optional<Json> plan = storedPlan(folder);
-    if (plan && versionOfPlan(*plan) != kResultVersion) {
+    if (plan && versionOfPlan(*plan) != kPlanVersion) {
         return error(GOSSIP_TEXT("%1 holds a comparison of version %2; choose another folder"),
                      {folder, std::to_string(versionOfPlan(*plan))});
     }
@@ -90,10 +90,10 @@ Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
     ComparisonOutcome outcome;
     GOSSIP_TRY_ASSIGN(outcome.plan, compare::readPlan(folder));
     if (const std::optional<Json> stored = storedPlan(folder);
-        stored && compare::versionOfPlan(*stored) < kResultVersion) {
+        stored && compare::versionOfPlan(*stored) < kPlanVersion) {
         GOSSIP_TRY(compare::migratePlan(outcome.plan, *stored, folder));
     }
-    const bool hasRounds = outcome.plan.searches && outcome.plan.version == kResultVersion;
+    const bool hasRounds = outcome.plan.searches && outcome.plan.version >= compare::kFirstVersionOfTodaysSearch;
     compare::RowReader reader;
     // The folder stores only the first round of the plan. Each later round follows from the rows before it.
     bool hasUnreadRound = true;
@@ -120,7 +120,7 @@ Result<Continuation> continuationOf(const std::string& folder)
         return Continuation{std::move(plan), folder};
     }
     std::error_code ignored;  // The folder has just been read.
-    const std::string beside = fs::canonical(folder, ignored).string() + "-v" + std::to_string(kResultVersion);
+    const std::string beside = fs::canonical(folder, ignored).string() + "-v" + std::to_string(kPlanVersion);
     return Continuation{std::move(plan), beside};
 }
 

@@ -83,7 +83,7 @@ Result<void> migratePlanKeys(Json& file, const std::string& folder)
     if (!file.is_object() || !file.contains("experiment")) {
         return {};
     }
-    if (versionOfPlan(file) > kResultVersion) {
+    if (versionOfPlan(file) > kPlanVersion) {
         return newerVersionError(folder);
     }
     // Version 3.0 stored a list of learning rates to tune with. The search takes the place of one that is not empty.
@@ -92,6 +92,16 @@ Result<void> migratePlanKeys(Json& file, const std::string& folder)
     }
     for (const char* key : {kNetworkModelKey, "search_rules", "learning_rates"}) {
         file.erase(key);
+    }
+    // Up to version 5, the values of a trouble left those of the sites in place without naming them.
+    const Json* sites = findValue(file, "scenario.sites");
+    if (versionOfPlan(file) == 5 && sites != nullptr && file.value("variants", Json()).is_array()) {
+        const Json own = *sites;
+        for (Json& variant : file["variants"]) {
+            if (variant.contains("trouble") && variant["set"].is_object() && !variant["set"].empty()) {
+                variant["set"]["sites"] = variant["set"].value("sites", own);
+            }
+        }
     }
     return {};
 }
@@ -110,6 +120,11 @@ std::optional<std::string> withEarlierPartRule(Json stored, const std::string& f
 Result<void> migratePlan(ComparisonPlan& plan, const Json& stored, const std::string& folder)
 {
     plan.version = versionOfPlan(stored);
+    if (plan.version == 5) {  // Its sites kept their own values, even where the variants set one for all.
+        const Json* sites = findValue(stored, "scenario.sites");
+        GOSSIP_TRY_ASSIGN(plan.scenario, plan.scenario.with(sites ? Settings{"sites=" + sites->dump()} : Settings()));
+        return {};
+    }
     GOSSIP_TRY_ASSIGN(plan.scenario, plan.scenario.with(earlierTimeoutSettings(plan.scenario, plan.protocols)));
     GOSSIP_TRY(planFirstRound(plan));
     if (plan.searches && !plan.tooFewDefects) {

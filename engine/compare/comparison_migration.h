@@ -11,6 +11,9 @@
 /// because today's runs cannot be ranked beside theirs.
 namespace gossip::compare {
 
+/// From this version on, the rounds of a stored search follow from its results by today's rules.
+inline constexpr int kFirstVersionOfTodaysSearch = 5;
+
 /// Returns the version that wrote the \p stored plan.
 int versionOfPlan(const Json& stored);
 

@@ -2,6 +2,7 @@
 #include "engine/compare/trial_directory.h"
 
 #include "engine/compare/comparison.h"
+#include "engine/compare/comparison_migration.h"
 #include "engine/compare/dataset_cache.h"
 #include "engine/compare/search/search_space.h"
 #include "engine/compare/trial_metrics.h"
@@ -63,14 +64,14 @@ Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wante
     const bool isUnfinished =
         file && (file->summary.outcome == RunState::stopped || file->summary.stoppedBy == StoppedBy::error);
     // The search of an earlier version lists only runs that have ended, some of them by being stopped.
-    const bool isOfEarlierSearch = m_plan.searches && m_plan.version != kResultVersion;
+    const bool isOfEarlierSearch = m_plan.searches && m_plan.version < kFirstVersionOfTodaysSearch;
     if (!file || (isUnfinished && !isOfEarlierSearch)) {
         return std::optional<TrialResult>();
     }
     const auto json = platform::readFile(m_folder + "/scenario.json", kMaxDocumentBytes);
     const Result<Scenario> there = parseScenario(json.value_or(""));
     // An earlier version may have derived another scenario from the same plan.
-    const bool mustMatch = m_plan.version == kResultVersion;
+    const bool mustMatch = m_plan.version == kPlanVersion;
     if (!there || (mustMatch && scenarioIdentity(*there) != scenarioIdentity(wanted))) {
         return error(GOSSIP_TEXT("%1 holds a run of another comparison; choose another folder"), {m_folder});
     }

@@ -257,8 +257,8 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     row.hasOutrunLinks =
         summary.hasWarning(RunWarning::undelivered) && summary.deliveryObstacle == DeliveryObstacle::delay;
     row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
-    // Whether a run ends in a random dropout is chance, and says nothing about its variant.
-    const bool isSplitByChance = hasRandomDropouts(scenario) && scenario.interventions.empty();
+    // Whether a run ends in a random fault is chance, and says nothing about its variant.
+    const bool isSplitByChance = hasRandomFaults(scenario) && scenario.interventions.empty();
     for (const RunWarning warning : summary.warnings) {
         if (warning == RunWarning::partialAveraging && isSplitByChance) {
             continue;

@@ -61,6 +61,13 @@ Archive Archive::forLoading(std::string_view bytes)
     return archive;
 }
 
+Archive Archive::forLoadingPart(std::string_view bytes)
+{
+    Archive archive(true);
+    archive.m_remaining = bytes;
+    return archive;
+}
+
 std::string Archive::finish()
 {
     std::uint64_t sum = checksum(m_saved);

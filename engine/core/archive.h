@@ -56,6 +56,8 @@ public:
     [[nodiscard]] static Archive forSaving(std::size_t expectedBytes = 0);
     /// Validates the header, version and checksum of \p bytes, which must outlive the archive.
     [[nodiscard]] static Archive forLoading(std::string_view bytes);
+    /// Loads from the middle of an input that forLoading() has validated; see unread().
+    [[nodiscard]] static Archive forLoadingPart(std::string_view bytes);
 
     [[nodiscard]] bool isLoading() const { return m_isLoading; }
 
@@ -120,9 +122,6 @@ public:
     /// Saves or loads an optional. \p serializeValue is called with the value if there is one.
     template <class T, class Function>
     void optional(std::optional<T>& value, Function serializeValue);
-    /// Like optional(), but a missing value takes the same room, filled with T{}.
-    template <class T, class Function>
-    void paddedOptional(std::optional<T>& value, Function serializeValue);
 
     /// Saves \p value and returns it, or returns the loaded one. This suits a condition on which further fields depend.
     bool flag(bool value);
@@ -135,11 +134,6 @@ public:
     [[nodiscard]] bool optionalSection(std::string_view name);
     /// Makes loading fail unless \p condition holds. Use it for values that are possible alone but not together.
     void require(bool condition);
-
-    /// Declares that the input was written by the major \p version of the program.
-    void setWriterVersion(int version) { m_writerVersion = version; }
-    /// Returns true if the input lacks the fields that the major \p version of the program has added.
-    [[nodiscard]] bool predates(int version) const { return m_writerVersion && *m_writerVersion < version; }
 
     /// Sets the pool that lends arrays to loaded objects. The engine does so before it calls Protocol::serialize().
     void setArrayPool(ArrayPool& pool) { m_arrayPool = &pool; }
@@ -157,6 +151,9 @@ public:
     /// Ends loading. Succeeds if the whole input was consumed and nothing failed.
     [[nodiscard]] Result<void> end();
     [[nodiscard]] bool failed() const { return m_failure.has_value(); }
+    [[nodiscard]] std::string_view unread() const { return m_remaining; }
+    /// Consumes the next bytes of the input. If there are too few, loading fails and the result is empty.
+    std::string_view readBytes(std::size_t bytes);
 
 private:
     static_assert(sizeof(int) == 4 && sizeof(std::size_t) == 8, "Fields of these types are part of the format.");
@@ -224,8 +221,6 @@ private:
     void bitsOf(double& value);
     /// Saves or loads the lowest \p bytes bytes of \p value.
     void littleEndian(std::uint64_t& value, std::size_t bytes);
-    /// Consumes the next bytes of the input. If there are too few, loading fails and the result is empty.
-    [[nodiscard]] std::string_view readBytes(std::size_t bytes);
     /// Records that the current section is invalid, unless there was an earlier failure.
     void fail();
 
@@ -235,7 +230,6 @@ private:
     std::map<int, std::vector<float>> m_latestFloats;  ///< By source; see floatsFrom().
     std::string m_section;
     std::optional<Error> m_failure;
-    std::optional<int> m_writerVersion;
     ArrayPool* m_arrayPool = nullptr;
     int m_replicaCount = 0;
     std::span<const HeaderType* const> m_headerTypes;
@@ -297,17 +291,6 @@ void Archive::optional(std::optional<T>& value, Function serializeValue)
     }
     if (value) {
         serializeValue(*value);
-    }
-}
-
-template <class T, class Function>
-void Archive::paddedOptional(std::optional<T>& value, Function serializeValue)
-{
-    const bool hasValue = flag(value.has_value());
-    T held = value.value_or(T{});
-    serializeValue(held);
-    if (m_isLoading) {
-        value = hasValue ? std::optional<T>(held) : std::nullopt;
     }
 }
 

@@ -79,6 +79,10 @@ private:
             };
             fixed.latencyMs = valueOf("latency_ms", own.latencyMs, conditions.latencyMs);
             fixed.bandwidthMbps = valueOf("bandwidth_mbps", own.bandwidthMbps, conditions.bandwidthMbps);
+            if (conditions.uploadMbps > 0.0 || isVaried("network.upload_mbps") ||
+                isVaried("sites." + site + ".upload_mbps")) {
+                fixed.uploadMbps = valueOf("upload_mbps", own.uploadMbps, conditions.uploadMbps);
+            }
             fixed.packetLoss = valueOf("packet_loss", own.packetLoss, conditions.packetLoss);
             const LinkKind* kind = linkKindOf(conditions);
             // Dropouts would make "Perfect" untrue, and its values speak for themselves.
@@ -151,7 +155,7 @@ private:
             isGeneralStated = isGeneralStated || isGeneral;
         }
         if (!isGeneralStated) {
-            m_sentences.push_back({GOSSIP_TEXT("Within a site, and at a server: %1."), {general}});
+            m_sentences.push_back({GOSSIP_TEXT("A server: %1."), {general}});
         }
     }
 
@@ -193,7 +197,7 @@ private:
             m_sentences.push_back({GOSSIP_TEXT("%1."), {joinedTexts(GOSSIP_TEXT("%1; %2"), values)}});
         }
         if (hasDropouts) {
-            m_sentences.push_back({GOSSIP_TEXT("Reconnecting prolongs each dropout by up to 1.5 s."), {}});
+            m_sentences.push_back({GOSSIP_TEXT("Reconnecting prolongs each dropout."), {}});
         }
     }
 

@@ -150,7 +150,9 @@ LocalizedText linkValueText(const LinkField& field, double value)
         return {field.words, {formatSignificant(value, 5)}};
     case LinkUnit::megabitsPerSecond:
         if (value == 0.0) {
-            return {GOSSIP_TEXT("bandwidth unlimited"), {}};
+            return {field.value == &Link::uploadMbps ? GOSSIP_TEXT("upload as the bandwidth")
+                                                     : GOSSIP_TEXT("bandwidth unlimited"),
+                    {}};
         }
         return {field.words, {formatSignificant(value, 7)}};
     case LinkUnit::probability:

@@ -76,8 +76,9 @@ void addRunScore(const Scenario& scenario, const Summary& summary, RankedMetrics
         const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
         const bool hasServer = protocol != nullptr && protocol->hasServer;
         const char* modelName = hasServer ? GOSSIP_TEXT("Server's model") : GOSSIP_TEXT("Averaged model");
-        metrics.details.push_back(namedValue(modelName, verbatim(formatPercent(*score->averaged)),
-                                             {GOSSIP_TEXT("the model that is exported"), {}}));
+        const char* remark = summary.defaultModel == KeptModel::mean ? GOSSIP_TEXT("the model that is exported")
+                                                                     : GOSSIP_TEXT("an earlier model is exported");
+        metrics.details.push_back(namedValue(modelName, verbatim(formatPercent(*score->averaged)), {remark, {}}));
     }
     if (summary.groupLimit) {
         metrics.details.push_back(namedValue(GOSSIP_TEXT("Single-site limit"),
@@ -141,7 +142,7 @@ void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetric
     }
     if (!metrics.errors.empty() && scenario.evaluation.metric != Metric::detectionRate) {
         metrics.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms follow from the confusion matrix of the "
-                                             "exported model. To choose a threshold, make a study."),
+                                             "final model. To choose a threshold, make a study."),
                                  {}});
     }
 }
@@ -289,7 +290,7 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
     }
     const std::optional<Proportion> misses = inspectionErrorsOf(scenario, summary).misses;
     if (score->metric == Metric::detectionRate && misses) {
-        const LocalizedText counted{GOSSIP_TEXT("Set to %1 false alarms, the exported model misses %2 of %3 defects."),
+        const LocalizedText counted{GOSSIP_TEXT("Set to %1 false alarms, the final model misses %2 of %3 defects."),
                                     {formatCompactPercent(scenario.evaluation.falseAlarmRate),
                                      formatCount(misses->count), formatCount(misses->total)}};
         if (effectiveWorkerCount(scenario) == 1) {

@@ -36,7 +36,7 @@ Blocks runAnswer(const RunReportData& run);
 Section summarySection(const RunReportData& run);
 /// Shows the accuracy, the loss and the consensus distance over time, as far as the run has them.
 Section curvesSection(const RunReportData& run);
-/// Shows the confusion matrix of the exported model, and the scores that follow from it.
+/// Shows the confusion matrix of the final model, and the scores that follow from it.
 Section classesSection(const RunReportData& run, const DatasetInfo& dataset);
 
 /// The information needed to reproduce a run or a comparison.

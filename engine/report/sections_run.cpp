@@ -51,7 +51,7 @@ std::vector<FaultSpan> randomFaultsOf(const RunFiles& run)
     for (const Event& event : run.events) {
         if (event.intervention && event.intervention->isRandom && event.phase == Event::Phase::begins) {
             const Intervention& fault = *event.intervention;
-            spans.push_back({{}, colorRoleOf(fault.kind), fault.atS, fault.atS + lastingS(fault).value_or(0.0)});
+            spans.push_back({{}, colorRoleOf(fault.kind), fault.atS, fault.atS + fault.forS.value_or(0.0)});
         }
     }
     std::ranges::stable_sort(spans, {}, &FaultSpan::from);
@@ -221,7 +221,7 @@ Section classesSection(const RunReportData& run, const DatasetInfo& dataset)
         return {};
     }
     const bool isBuiltIn = run.files.classNames == dataset.classNames;
-    return {{GOSSIP_TEXT("The exported model, by class"), {}},
+    return {{GOSSIP_TEXT("The final model, by class"), {}},
             {classTable(run.summary.classes, isBuiltIn, kMaxClassRows),
              FigureRow{{confusionFigure(run.summary, isBuiltIn)}}}};
 }

@@ -6,6 +6,6 @@ gossip_add_module(gossip_run_folder folder
     LIBRARIES spdlog::spdlog)
 gossip_add_module(gossip_workers workers clocks HOT
     MODULES gossip_metrics)
-gossip_add_module(gossip_runner . evaluation HOT
+gossip_add_module(gossip_runner . checkpoint evaluation HOT
     MODULES gossip_run_folder gossip_workers)
 gossip_add_layer(gossip_run)

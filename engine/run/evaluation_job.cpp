@@ -32,6 +32,26 @@ std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& opti
                      .keepsProbabilities = options.probabilities});
 }
 
+std::optional<std::size_t> EvaluationJob::addForChoice(FlatArray parameters, const ChosenSamplesPtr& validationSamples)
+{
+    if (!m_data->validationOrder.empty()) {
+        return add(std::move(parameters), {.onValidation = true}, validationSamples);
+    }
+    const LabeledSamples& train = m_data->dataset->modelInputs().train;
+    if (train.count() < m_data->samplesPerEpoch) {
+        return std::nullopt;
+    }
+    constexpr std::size_t kMaxSamples = 4000;
+    auto chosen = std::make_shared<ChosenSamples>(stratifiedOrder(train, m_net->classes()));
+    chosen->indices.resize(std::min(chosen->indices.size(), kMaxSamples));
+    return addModel({.parameters = std::move(parameters),
+                     .split = &train,
+                     .order = chosen->indices,
+                     .chosen = chosen,
+                     .keptMistakes = 0,
+                     .keepsProbabilities = false});
+}
+
 std::shared_ptr<EvaluationJob> EvaluationJob::repeatedOnAllSamples(const std::set<std::size_t>& models,
                                                                    std::size_t surveyed) const
 {

@@ -14,6 +14,7 @@
 #include <atomic>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <span>
 #include <utility>
@@ -34,6 +35,9 @@ public:
     /// \param chosen  If set, these samples replace those that \p options ask for.
     /// \return The index to pass to result().
     std::size_t add(FlatArray parameters, const EvaluateOptions& options, const ChosenSamplesPtr& chosen = {});
+    /// Like add(), on the samples on which one of several models may be chosen: the validation set, or else training
+    /// samples of all sites. Returns nullopt if this process has neither.
+    std::optional<std::size_t> addForChoice(FlatArray parameters, const ChosenSamplesPtr& validationSamples);
     /// Returns a job that evaluates \p models again on all samples, and has this one's results for the others. This job
     /// must be done.
     /// \param surveyed  One of \p models, which is to have its probabilities.

@@ -13,7 +13,7 @@ std::vector<double> initialValues(const Scenario& scenario)
         return {};
     }
     const std::unique_ptr<WorkFactory> work = makeWorkFactory(scenario, nullptr, nullptr);
-    std::vector<float> parameters(work->flatSize());
+    std::vector<float> parameters(work->parameterCount());
     std::vector<double> values;
     for (int worker = 0; worker < scenario.workers.count; ++worker) {
         work->initialize(worker, parameters);

@@ -71,37 +71,16 @@ std::optional<LastCompleteModel::Kept> LastCompleteModel::beforeLoss() const
     return std::move(models[std::min(m_chosen.load(), models.size() - 1)]);
 }
 
-void LastCompleteModel::serialize(Archive& archive, std::size_t flatSize)
+void LastCompleteModel::serialize(Archive& archive, std::size_t parameterCount)
 {
-    const auto serializeModel = [&](Period& period) {
-        archive.seconds(period.timeS);
-        if (archive.flag(!period.parameters.empty())) {
-            period.parameters.resize(flatSize);
-            archive.floats(period.parameters);
-        }
-    };
     const Lock lock(m_mutex);
-    // The first period stands apart, because checkpoints of version 3 have no other.
-    Period& first = m_periods.front();
-    int lostWorkers = first.connected - m_periods.back().connected;
-    archive.bounded(first.connected, 0, archive.replicaCount());
-    archive.bounded(lostWorkers, 0, first.connected);
-    serializeModel(first);
-    if (lostWorkers == 0) {
-        return;
-    }
-    const int stillConnected = first.connected - lostWorkers;
-    if (archive.predates(4)) {
-        m_periods.push_back({.connected = stillConnected});
-        return;
-    }
-    auto count = int(m_periods.size());
-    archive.bounded(count, 2, lostWorkers + 1);
-    m_periods.resize(std::size_t(std::max(count, 2)));  // The count is 0 if loading has failed.
-    for (std::size_t i = 1; i < m_periods.size(); ++i) {
-        archive.bounded(m_periods[i].connected, stillConnected, m_periods[i - 1].connected - 1);
-        serializeModel(m_periods[i]);
-    }
+    archive.sequence(m_periods, [&](Period& period) {
+        archive.bounded(period.connected, 0, archive.replicaCount());
+        archive.seconds(period.timeS);
+        archive(period.parameters);
+        archive.require(period.parameters.empty() || period.parameters.size() == parameterCount);
+    });
+    archive.require(!m_periods.empty());
 }
 
 }  // namespace gossip

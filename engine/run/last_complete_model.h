@@ -31,8 +31,7 @@ public:
     void choose(std::size_t candidate);
     /// Returns the chosen candidate or else the latest, and nullopt if no workers are lost.
     [[nodiscard]] std::optional<Kept> beforeLoss() const;
-    /// \param flatSize  The length of the parameter array.
-    void serialize(Archive& archive, std::size_t flatSize);
+    void serialize(Archive& archive, std::size_t parameterCount);
 
 private:
     /// The end of a time in which a certain number of workers could reach each other.

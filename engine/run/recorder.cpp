@@ -156,7 +156,7 @@ void Recorder::takeRecord(double nowS, EvaluationScope scope, const std::optiona
                           std::optional<FlatArray> finalOutput)
 {
     const double startedCpuS = platform::threadCpuSeconds();
-    const GroupSnapshot snapshot = snapshotAt(nowS);
+    GroupSnapshot snapshot = snapshotAt(nowS);
     PendingRecord pending;
     pending.record.metrics = snapshot.metrics;
     pending.record.workers = snapshot.rows;
@@ -176,6 +176,8 @@ void Recorder::takeRecord(double nowS, EvaluationScope scope, const std::optiona
     // Other PCs may have exited by the final record, which is no loss.
     if (m_hasModels && !pending.isFinal()) {
         m_kept.lastComplete.update(snapshot);
+    } else if (m_hasModels && snapshot.metrics.workersAlive == 0) {
+        m_group.addRecentlyAlive(snapshot);
     }
     const bool hasModelToScore = m_hasModels && (!snapshot.living.empty() || finalOutput);
     if (scope != EvaluationScope::none && hasModelToScore) {
@@ -254,9 +256,8 @@ void Recorder::serialize(Archive& archive)
     archive.seconds(m_nextRecordS);
     archive(m_schedule);
     archive.seconds(m_evaluationCpuSeconds);
-    m_kept.best.serialize(archive, m_group.work().flatSize(), usesValidation());
-    archive.section("last complete model");
-    m_kept.lastComplete.serialize(archive, m_group.work().flatSize());
+    m_kept.best.serialize(archive, m_group.work().parameterCount(), usesValidation());
+    m_kept.lastComplete.serialize(archive, m_group.work().parameterCount());
     archive(m_scorer);
 }
 

@@ -74,7 +74,10 @@ struct ModelChoice {
     static constexpr int kOutput = -1;
     static constexpr int kBest = -2;        ///< The output model with the best validation score so far.
     static constexpr int kBeforeLoss = -3;  ///< The output model from just before workers were lost.
-    int worker = kOutput;                   ///< A worker index, or one of the constants above.
+    /// Only for the folder of a run: the one of those three that does best on the validation set or, if there is none,
+    /// on training samples of all sites.
+    static constexpr int kDefault = -4;
+    int worker = kOutput;  ///< A worker index, or one of the constants above.
 };
 
 /// Returns the error for ModelChoice::kBest in a run without a validation set. The test set must not choose a model.

@@ -35,9 +35,11 @@ Result<std::unique_ptr<RunFolder>> createRunFolder(const Scenario& scenario, con
 
 SchedulerOptions schedulerOptionsFor(const RunSetup& setup, const RunOptions& options, Checkpoint* checkpoint)
 {
+    const ResumePoint* resumePoint = checkpoint ? checkpoint->resumePoint() : nullptr;
     return {.threads = setup.threads,
             .waitWhenStalled = options.waitWhenStalled,
-            .saved = checkpoint ? &checkpoint->archive() : nullptr};
+            .saved = checkpoint && !resumePoint ? &checkpoint->archive() : nullptr,
+            .resumePoint = resumePoint};
 }
 
 /// Returns the kind of the event that ends a run with \p outcome.
@@ -127,6 +129,7 @@ Result<std::unique_ptr<RunEngine>> RunEngine::restore(const Scenario& scenario, 
     GOSSIP_TRY_ASSIGN(RunSetup prepared,
                       prepareRun(asStarted, std::move(dataset), options.threads, share, checkpoint->initialModel()));
     GOSSIP_TRY(checkpoint->checkCompatible(prepared));
+    GOSSIP_TRY(checkpoint->migrate(prepared));
     std::unique_ptr<RunEngine> engine(
         new RunEngine(std::move(prepared), std::move(folder), options, placement, checkpoint.get()));
     GOSSIP_TRY(checkpoint->finishReading());
@@ -370,6 +373,10 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.workers = m_group.workers();
     for (const std::vector<int>& island : m_group.islands()) {
         history.largestIsland = std::max(history.largestIsland, int(island.size()));
+    }
+    // The final averaging also waits for the workers that are briefly away.
+    if (history.largestIsland > 0) {
+        history.largestIsland = std::max(history.largestIsland, int(m_group.workersOfOutputModel().size()));
     }
     history.divergedWorkers = m_models.countDivergedWorkers();
     history.hasOutputModelDiverged =

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/mutex.h"
-#include "engine/run/checkpoint.h"
+#include "engine/run/checkpoint/checkpoint.h"
 #include "engine/run/clocks/scheduler.h"
 #include "engine/run/metrics/intervention_history.h"
 #include "engine/run/recorder.h"

@@ -207,8 +207,8 @@ std::optional<FlatArray> RunModels::finalOutputModel() const
         return std::nullopt;
     }
     // A PC may have got the common model although none of its own workers is left.
-    const bool hasSurvivor =
-        !m_group.islands().empty() || m_group.server() || m_setup.scenario.clock == Clock::distributed;
+    const bool hasSurvivor = !m_group.islands().empty() || !m_group.recentlyAliveWorkers().empty() ||
+                             m_group.server() || m_setup.scenario.clock == Clock::distributed;
     Result<FlatArray> model = outputParameters();
     if (!model || !hasSurvivor) {
         return std::nullopt;
@@ -296,7 +296,7 @@ Result<TrainedModel> RunModels::trainedModel(ModelChoice choice) const
 
 Result<void> RunModels::save(const FinalModels& models, const RunOptions& options, RunFolder& folder) const
 {
-    // If all workers have crashed, nothing was scored, and the output model is what they held last.
+    // On several PCs, this one may have scored nothing.
     const Result<FlatArray> output = models.exported() ? models.exported()->parameters : outputParameters();
     if (!output) {
         return {};
@@ -354,9 +354,7 @@ TrainedModel RunModels::withParameters(TrainedModel model, ModelChoice choice, c
         // Only a cancellation could make the evaluation fail.
         calibrate(model, *evaluateParameters(parameters, {})->detection, dataset, site);
     }
-    model.network.parameters.resize(m_setup.net->parameterCount());
-    nn::useOneThread();
-    m_setup.net->exportPlain(parameters, model.network.parameters);
+    model.network.parameters.assign_range(parameters);
     return model;
 }
 

@@ -16,6 +16,7 @@
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/sample_chooser.h"
 #include "engine/run/workers/message_router.h"
 #include "engine/scenario/parser.h"
 
@@ -36,30 +37,6 @@ using Steady = std::chrono::steady_clock;
 constexpr int kMaxThreads = 1024;
 /// Besides the training threads: experiment, run and scheduler control, and the checkpoint writer.
 constexpr int kAuxiliaryThreads = 4;
-
-/// Returns the evaluation order of a split; see TrainingData::testOrder. Images of one production lot or writer are
-/// often adjacent, so the samples are shuffled first.
-std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& split, int classes)
-{
-    std::vector<std::uint32_t> order(split.count());
-    std::iota(order.begin(), order.end(), 0U);
-    // The seed is fixed, so that all runs have the same order.
-    std::vector<std::uint32_t> drawn(order.size());
-    std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
-    std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return drawn[a] < drawn[b]; });
-    // Sorting by the relative position of each sample within its class interleaves the classes in proportion.
-    std::vector<double> countOfClass(std::size_t(classes), 0.0);
-    std::vector<double> position(order.size());
-    for (const std::uint32_t i : order) {
-        position[i] = countOfClass[split.labels[i]]++;
-    }
-    for (const std::uint32_t i : order) {
-        position[i] /= countOfClass[split.labels[i]];
-    }
-    std::stable_sort(order.begin(), order.end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return position[a] < position[b]; });
-    return order;
-}
 
 Result<void> checkGoodClass(const std::string& named, const std::vector<std::string>& classNames)
 {
@@ -257,7 +234,7 @@ public:
     StepBenchmark(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net)
         : m_work(work.makeLocal(0)),
           m_slot(net ? std::make_unique<nn::ExecutionSlot>(net) : nullptr),
-          m_x(work.flatSize())
+          m_x(work.parameterCount())
     {
         work.initialize(0, m_x);
     }
@@ -442,7 +419,7 @@ double runMemoryBytes(const RunSetup& setup, int workers)
     // A message lies in its sender's outbox or receiver's inbox, and in the calendar, whose array grows by doubling.
     constexpr double kMessageBytes = 2.0 * sizeof(Flight);
     const ExpectedTraffic sent = expectedTraffic(setup.scenario, setup.work->parameterCount());
-    const double modelBytes = sizeof(float) * double(setup.work->flatSize());
+    const double modelBytes = sizeof(float) * double(setup.work->parameterCount());
     const double perWorker = (kArrays + sent.modelsAtOnce) * modelBytes + sent.messagesAtOnce * kMessageBytes;
     const double slotsBytes = setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0;
     return perWorker * workers + slotsBytes;

@@ -26,10 +26,11 @@ struct FinalModels {
     std::vector<ScoredModel> local;     ///< Before the final averaging, ordered by worker.
     std::optional<ScoredModel> output;  ///< Unset if the workers train alone or no model is left.
     std::optional<BeforeLoss> beforeLoss = {};
+    KeptModel defaultModel = KeptModel::mean;
     /// True if the run was stopped, and only the samples and workers of an evaluation during the run were scored.
     bool isBrief = false;
 
-    /// Returns the model that is exported and described in detail, or null if there is none.
+    /// Returns the final model that is saved and described in detail, or null if there is none.
     [[nodiscard]] const ScoredModel* exported() const;
 };
 

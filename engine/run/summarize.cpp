@@ -245,6 +245,7 @@ Summary summarize(const RunSetup& setup, const History& history, const FinalMode
             summary.evaluatedWorker = models.exported()->worker;
         }
         summary.beforeLoss = models.beforeLoss;
+        summary.defaultModel = models.defaultModel;
         summary.classes = classScoresOf(models, setup.classNames());
     }
     setOutcome(setup, history, models, summary);

@@ -125,7 +125,8 @@ Settings settingsFor(const MeasuredNetwork& network, const Scenario& scenario, d
         }
     }
     settings.push_back(measuredSetting("network.dropout_s", network.dropoutS));
-    if (const std::string sites = sitesWithLinksOf(network, scenario); sites != fieldValue(scenario, "sites")) {
+    if (const std::string sites = sitesWithLinksOf(network, scenario);
+        sites != fieldValue(Scenario(), "sites") || !scenario.sites.empty()) {
         settings.push_back("sites=" + sites);
     }
     if (network.stepMs != measuredNetworkOf(scenario).stepMs) {

@@ -205,6 +205,36 @@ void dropTuning(Json& document, const std::string& path)
     }
 }
 
+/// Removes the value \p name of every site. The points in a site's name may have divided it into nested objects.
+void eraseOwnValues(Json& sites, const std::string& name)
+{
+    for (auto site = sites.begin(); site != sites.end();) {
+        if (site->is_object()) {
+            eraseOwnValues(*site, name);
+        }
+        const bool isGone = site->is_object() ? site->empty() : site.key() == name;
+        site = isGone ? sites.erase(site) : std::next(site);
+    }
+}
+
+/// Removes the sites' own values that would hide one of the \p changes for all sites.
+void dropOwnValuesOfSites(Json& document, const std::vector<Change>& changes)
+{
+    if (!document.contains("sites") || !document["sites"].is_object()) {
+        return;
+    }
+    for (const auto& [general, name] : siteValueNames()) {
+        const auto setsIt = [&general](const Change& change) {
+            return change.path == general ||
+                   (isWithin(general, change.path) &&
+                    findValue(change.value, general.substr(change.path.size() + 1)) != nullptr);
+        };
+        if (std::ranges::any_of(changes, setsIt)) {
+            eraseOwnValues(document["sites"], name);
+        }
+    }
+}
+
 /// Removes the values that belong to the protocol, topology or model that \p change replaces.
 Result<void> removeConflictingValues(Json& document, const Change& change)
 {
@@ -417,6 +447,7 @@ Result<ScenarioDocument> ScenarioDocument::parse(std::string_view json, const Se
     GOSSIP_TRY(migrate(original));
     GOSSIP_TRY_ASSIGN(const std::vector<Change> changes, parseSettings(settings));
     dropDefaultsOfOtherProtocols(original);
+    dropOwnValuesOfSites(original, changes);
     if (!folder.empty()) {
         changePaths(original, absolutePath, folder);
     }
@@ -457,6 +488,14 @@ Result<ScenarioDocument> ScenarioDocument::withValuesOf(const Scenario& wanted) 
     // The document's other values do not fit the wanted protocol.
     GOSSIP_TRY_ASSIGN(const Scenario checked, checkScenario(wanted));
     return ScenarioDocument(checked);
+}
+
+Result<ScenarioDocument> ScenarioDocument::withSitesFollowing(const std::string& key) const
+{
+    using namespace scenario;
+    Json document = Json::parse(m_json);
+    dropOwnValuesOfSites(document, {{key, nullptr}});
+    return parse(dump(document));
 }
 
 Result<ScenarioDocument> ScenarioDocument::withInterventions(std::vector<Intervention> interventions) const

@@ -42,12 +42,15 @@ public:
     /// values here.
     /// - `protocol.id` applies first. The earlier protocol keeps its parameters, in `protocol_overrides`.
     /// - Any other value is written where it takes effect, so a general one also replaces its `protocol_overrides`.
+    /// - A value for all sites replaces their own, unless \p settings give those too.
     /// - If the result would be invalid, the values that depend on a changed key follow it, as the names and sites of
     ///   the workers follow their number.
     [[nodiscard]] Result<ScenarioDocument> with(const Settings& settings) const;
     /// Returns the document whose scenario is \p wanted, which was derived from this one's. It keeps what a scenario
     /// cannot hold, such as the tuning of other protocols. Fails if \p wanted is not valid.
     [[nodiscard]] Result<ScenarioDocument> withValuesOf(const Scenario& wanted) const;
+    /// Returns the document in which no site has its own value of \p key, such as "network.latency_ms".
+    [[nodiscard]] Result<ScenarioDocument> withSitesFollowing(const std::string& key) const;
     /// Returns the document with \p interventions in place of its own. Fails if they do not fit the scenario.
     [[nodiscard]] Result<ScenarioDocument> withInterventions(std::vector<Intervention> interventions) const;
 

@@ -37,6 +37,7 @@ void measuredSiteFields(JsonArchive& json, MeasuredSite& site)
     boundedField("round_trip_ms", site.bothWays.latencyMs, kMaxStudyNetworkValue);
     boundedField("ping_loss", site.bothWays.packetLoss, 1.0);
     boundedField("bandwidth_mbps", site.bothWays.bandwidthMbps, kMaxStudyNetworkValue);
+    boundedField("upload_mbps", site.bothWays.uploadMbps, kMaxStudyNetworkValue);
     boundedField("dropouts", site.bothWays.dropouts, kMaxFaultShare);
 }
 
@@ -54,6 +55,8 @@ void studyNetworkFields(JsonArchive& json, StudyNetwork& network)
     boundedField("training_s", network.trainingS, kMaxStudyNetworkValue);
     boundedField("step_with_waits_ms", network.stepMs, kMaxStudyNetworkValue);
     json.field("workers", network.measured.workers);
+    json.optionalField("upload_mbps", network.measured.bothWays.uploadMbps);
+    json.require("upload_mbps", network.measured.bothWays.uploadMbps >= 0.0);
     json.optionalField("dropouts", network.measured.bothWays.dropouts);
     json.require("dropouts",
                  network.measured.bothWays.dropouts >= 0.0 && network.measured.bothWays.dropouts <= kMaxFaultShare);
@@ -69,9 +72,10 @@ double shareWithAllSitesConnected(const Scenario& scenario)
     constexpr int kLengths = 100;  // They are spread evenly from 0 to twice the mean.
     constexpr double kLeastShareOfSite = 0.01;
     const double meanS = scenario.network.dropoutS;
+    const double roundTripS = 2e-3 * worstSiteLinkOf(scenario).latencyMs;
     double meanSilenceS = 0.0;
     for (int i = 0; i < kLengths; ++i) {
-        meanSilenceS += silenceAfterDropoutS(2.0 * meanS * (i + 0.5) / kLengths) / kLengths;
+        meanSilenceS += silenceAfterDropoutS(2.0 * meanS * (i + 0.5) / kLengths, roundTripS) / kLengths;
     }
     double share = 1.0;
     for (const auto& [site, workers] : allSites(scenario.workers)) {

@@ -2681,10 +2681,6 @@
         <translation>%1の実行とは%2が異なります。変更できるのは終了条件とデータの場所のみです</translation>
     </message>
     <message>
-        <source>The run in %1 used a different processor type or oneDNN version, with a different model layout. Resume it on the original PC, or start a new run.</source>
-        <translation>%1の実行時とはCPUの種類またはoneDNNのバージョンが異なり、モデルの形式に互換性がありません。元のPCで再開するか、最初から実行してください。</translation>
-    </message>
-    <message>
         <source>The run in %1 cannot be resumed from its checkpoint: %2</source>
         <translation>%1の実行をチェックポイントから再開できません：%2</translation>
     </message>
@@ -3339,10 +3335,6 @@
     <message>
         <source>Random seed of the train/test split. The run&apos;s seed does not affect which samples are held out.</source>
         <translation>データ分割に使うシードです。実行のシードを変更しても、テストデータは変わりません。</translation>
-    </message>
-    <message>
-        <source>Upload and download bandwidth of each worker. 0 means unlimited.</source>
-        <translation>各PCの上りと下りの通信速度です。0で無制限になります。</translation>
     </message>
     <message>
         <source>What happens to a lost message: best-effort drops it, and reliable retransmits it until it arrives.</source>
@@ -5037,10 +5029,6 @@
         <translation>ランクが%1個ありますが、この実行で使えるのは%2個までです。各ランクにワーカーが1つ以上必要です。</translation>
     </message>
     <message>
-        <source>%1 and %2 differ in their settings, data or type of processor.</source>
-        <translation>%1と%2で、設定、データ、またはプロセッサーの種類が異なります。</translation>
-    </message>
-    <message>
         <source>The run in %1 has already ended.</source>
         <translation>%1の実行はすでに終了しています。</translation>
     </message>
@@ -5513,8 +5501,8 @@
         <translation>%1～%2</translation>
     </message>
     <message>
-        <source>Missed defects and false alarms follow from the confusion matrix of the exported model. To choose a threshold, make a study.</source>
-        <translation>見逃しと過検出は、エクスポートされるモデルの混同行列から数えています。判定しきい値を決めるには、導入評価を行ってください。</translation>
+        <source>Missed defects and false alarms follow from the confusion matrix of the final model. To choose a threshold, make a study.</source>
+        <translation>見逃しと過検出は、最終モデルの混同行列から数えています。判定しきい値を決めるには、導入評価を行ってください。</translation>
     </message>
     <message>
         <source>Fraction of the training data that is held out for validation. It is used to check the target accuracy and to select the best model, which keeps the test result unbiased. 0 means no validation set.</source>
@@ -5529,8 +5517,8 @@
         <translation>推移</translation>
     </message>
     <message>
-        <source>The exported model, by class</source>
-        <translation>エクスポートされるモデルのクラス別の結果</translation>
+        <source>The final model, by class</source>
+        <translation>最終モデルのクラス別の結果</translation>
     </message>
     <message>
         <source>%1 (synthetic data)</source>
@@ -6557,10 +6545,6 @@
         <translation>%1はデータセット「%2」を読み込めません。そのPCにインストールするか、別の例を選んでください。</translation>
     </message>
     <message>
-        <source>The processor of %1 lays the model out differently from the leader’s, and this protocol or int8 sends it in parts. Choose GoSGD without int8.</source>
-        <translation>%1のプロセッサーはモデルの配置がリーダーと異なりますが、このプロトコルやint8はモデルを分割して送ります。int8なしのGoSGDを選んでください。</translation>
-    </message>
-    <message>
         <source>This run could take %2 on %1, which is more than half of its memory. Choose fewer workers, a smaller model or fewer images.</source>
         <translation>この実行は%1で%2を使う可能性があり、メモリの半分を超えます。ワーカー数、モデル、画像数のいずれかを小さくしてください。</translation>
     </message>
@@ -6997,10 +6981,6 @@
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因はネットワークの分断です。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered, mainly because their receivers had crashed.</source>
-        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は受信側のPCの停止です。</translation>
-    </message>
-    <message>
         <source>Only %1 of %2 messages were delivered, mainly because of message loss on the links.</source>
         <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線でのメッセージの損失です。</translation>
     </message>
@@ -7427,10 +7407,6 @@
     <message>
         <source>The run lost contact with %1 of its workers after %2 s. As the others train on, they forget what their own data lack. The model from just before the failure scores %3, and the final one %4.</source>
         <translation>開始から%2秒後に%1台が離脱しました。残りのPCは、学習を続けるうちに、自分のデータにない内容を忘れていきます。離脱直前のモデルの正解率は%3、最終モデルは%4です。</translation>
-    </message>
-    <message>
-        <source>%1 You can export either.</source>
-        <translation>%1どちらもエクスポートできます。</translation>
     </message>
     <message>
         <source>This run has no model from before a loss. One is kept only if workers crash or are cut off for good, and others remain.</source>
@@ -7903,8 +7879,8 @@
         <translation>学習前の送信</translation>
     </message>
     <message>
-        <source>Set to %1 false alarms, the exported model misses %2 of %3 defects.</source>
-        <translation>過検出率を%1に設定すると、保存するモデルは不良%3件のうち%2件を見逃します。</translation>
+        <source>Set to %1 false alarms, the final model misses %2 of %3 defects.</source>
+        <translation>過検出率を%1に設定すると、最終モデルは不良%3件のうち%2件を見逃します。</translation>
     </message>
     <message>
         <source>%1 The workers’ own models find %2 of them on average.</source>
@@ -8647,10 +8623,6 @@
         <translation>ほかの%1か所</translation>
     </message>
     <message>
-        <source>Within a site, and at a server: %1.</source>
-        <translation>拠点内とサーバー：%1。</translation>
-    </message>
-    <message>
         <source>The variants have different faults.</source>
         <translation>障害は条件ごとに異なります。</translation>
     </message>
@@ -8801,10 +8773,6 @@
     <message>
         <source>only at the end</source>
         <translation>終了時のみ</translation>
-    </message>
-    <message>
-        <source>Reconnecting prolongs each dropout by up to 1.5 s.</source>
-        <translation>再接続のため、瞬断は1回につき最大1.5秒長くなります。</translation>
     </message>
     <message>
         <source>Means over the seeds. With at least three, the 95 % confidence interval in parentheses covers the seeds and the choice of test samples.</source>
@@ -9293,6 +9261,66 @@
     <message>
         <source>s</source>
         <translation>秒</translation>
+    </message>
+    <message>
+        <source>upload %1 Mbit/s</source>
+        <translation>上り%1 Mbit/s</translation>
+    </message>
+    <message>
+        <source>%1 and %2 differ in their settings or data.</source>
+        <translation>%1と%2で、設定またはデータが異なります。</translation>
+    </message>
+    <message>
+        <source>A server: %1.</source>
+        <translation>サーバー：%1。</translation>
+    </message>
+    <message>
+        <source>Reconnecting prolongs each dropout.</source>
+        <translation>再接続のため、瞬断は毎回少し長くなります。</translation>
+    </message>
+    <message>
+        <source>This is an earlier model, which did better on the validation data than the final one.</source>
+        <translation>検証データで最終モデルより良かった、学習途中のモデルを書き出しました。</translation>
+    </message>
+    <message>
+        <source>This is the model from before the failure. %1</source>
+        <translation>離脱直前のモデルを書き出しました。%1</translation>
+    </message>
+    <message>
+        <source>an earlier model is exported</source>
+        <translation>エクスポートされるのは学習途中のモデル</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered, mainly because links had dropped out.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線の瞬断です。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered, mainly because PCs had crashed or were switched off.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因はPCの停止または電源オフです。</translation>
+    </message>
+    <message>
+        <source>%1 An export gives the earlier one.</source>
+        <translation>%1エクスポートされるのは離脱直前のモデルです。</translation>
+    </message>
+    <message>
+        <source>Upload and download bandwidth of each site, which its workers share. 0 means unlimited.</source>
+        <translation>各拠点の上りと下りの通信速度です。同じ拠点のPCで共有します。0で無制限になります。</translation>
+    </message>
+    <message>
+        <source>Upload</source>
+        <translation>上りの帯域幅</translation>
+    </message>
+    <message>
+        <source>Upload bandwidth of each site, if it differs from the download. 0 means that it does not.</source>
+        <translation>各拠点の上りの通信速度が下りと異なる場合に指定します。0では下りと同じです。</translation>
+    </message>
+    <message>
+        <source>as the bandwidth</source>
+        <translation>帯域幅と同じ</translation>
+    </message>
+    <message>
+        <source>upload as the bandwidth</source>
+        <translation>上りは帯域幅と同じ</translation>
     </message>
 </context>
 <context>
@@ -11002,8 +11030,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>イベントログ</translation>
     </message>
     <message>
-        <source>The model that is exported (%1): %2.</source>
-        <translation>保存されるモデル（%1）の結果は%2です。</translation>
+        <source>The final model (%1): %2.</source>
+        <translation>最終モデル（%1）の結果は%2です。</translation>
     </message>
     <message>
         <source>Results per class</source>
@@ -12981,18 +13009,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Charts as SVG (*.svg)</source>
         <translation>グラフのSVG画像 (*.svg)</translation>
-    </message>
-    <message>
-        <source>Model from before the failure</source>
-        <translation>離脱直前のモデル</translation>
-    </message>
-    <message>
-        <source>Final model</source>
-        <translation>最終モデル</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
     </message>
     <message>
         <source>At which site will the model be used?</source>

@@ -40,7 +40,7 @@ void gradient(benchmark::State& state, const Model& model)
 {
     const auto net = compile(model);
     nn::ExecutionSlot slot(net);
-    FlatArray x(net->flatSize());
+    FlatArray x(net->parameterCount());
     FlatArray found(x.size());
     net->initialize(1, x);
     const std::vector<std::uint16_t> labels(std::size_t(model.batch), 3);
@@ -55,7 +55,7 @@ void inference(benchmark::State& state, const Model& model)
 {
     const auto net = compile(model);
     nn::ExecutionSlot slot(net);
-    FlatArray x(net->flatSize());
+    FlatArray x(net->parameterCount());
     net->initialize(1, x);
     const int count = net->options().inferenceBatch;
     for (auto turn : state) {

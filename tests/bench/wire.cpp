@@ -74,7 +74,7 @@ struct Pc {
     Pc(const Scenario& scenario, int number, const MeshOptions& options)
         : other(1 - number),
           mesh(std::move(*EncryptedMesh::open(options))),
-          codec(scenario, nullptr),
+          codec(scenario, std::size_t(scenario.dimension)),
           reliableChannel({*mesh}, {0, 1}, 2),
           serial({scenario,
                   makeWorkFactory(scenario, nullptr, nullptr),

@@ -71,8 +71,7 @@ private:
     };
     struct Factory : WorkFactory {
         Factory(DriftingRig& owner, Start how) : rig(owner), start(how) {}
-        [[nodiscard]] std::size_t flatSize() const override { return std::size_t(rig.scenario.dimension); }
-        [[nodiscard]] std::size_t parameterCount() const override { return flatSize(); }
+        [[nodiscard]] std::size_t parameterCount() const override { return std::size_t(rig.scenario.dimension); }
         [[nodiscard]] int samplesPerStep() const override { return 0; }
         [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
         void initialize(int worker, std::span<float> x) const override

@@ -86,7 +86,7 @@ struct SerialRig {
     explicit SerialRig(const Scenario& wanted)
         : scenario(wanted),
           work(makeWorkFactory(scenario, nullptr, nullptr)),
-          ledger(work->flatSize()),
+          ledger(work->parameterCount()),
           serial({scenario, work, listener, ledger}),
           group(serial.group())
     {}

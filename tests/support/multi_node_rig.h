@@ -27,7 +27,7 @@ public:
             : rig(owner),
               rank(number),
               id(++owner.m_processes),
-              ledger(rig.m_work->flatSize()),
+              ledger(rig.m_work->parameterCount()),
               reliableChannel({*this}, rig.m_rankOf, rig.scenario.nodes.inboxModels),
               serial({rig.scenario, rig.m_work, listener, ledger, {rig.m_rankOf, rank, &reliableChannel}}),
               group(serial.group())
@@ -69,7 +69,7 @@ public:
     /// In a training scenario, vectors that never change stand in for the networks.
     SplitRig(const Scenario& wanted, int count, int together = 1)
         : scenario(wanted),
-          codec(scenario, nullptr),
+          codec(scenario, std::size_t(scenario.dimension)),
           m_work(makeWorkFactory(withoutTraining(scenario), nullptr, nullptr)),
           m_random(scenario.seed, RandomPurpose::link, 2000)
     {

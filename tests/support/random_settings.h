@@ -101,6 +101,11 @@ struct RandomSettings {
             std::string pointer = "/" + keyOf(setting);
             std::ranges::replace(pointer, '.', '/');
             json[Json::json_pointer(pointer)] = Json::parse(setting.substr(pointer.size()));
+            if (json.contains("sites") && (pointer.starts_with("/network/") || pointer == "/pc/kind")) {
+                for (Json& site : json["sites"]) {
+                    site.erase(pointer == "/pc/kind" ? "pc" : pointer.substr(pointer.rfind('/') + 1));
+                }
+            }
             if (pointer == "/model/id") {
                 json["model"].erase("layers");
             }

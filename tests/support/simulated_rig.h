@@ -11,7 +11,7 @@ struct SimulatedRig {
     explicit SimulatedRig(const Scenario& wanted)
         : scenario(wanted),
           work(makeWorkFactory(scenario, nullptr, nullptr)),
-          ledger(work->flatSize()),
+          ledger(work->parameterCount()),
           simulated({scenario, work, listener, ledger}, nullptr, {.threads = 1}),
           group(simulated.group())
     {}

@@ -24,11 +24,10 @@ public:
     QString path(const QString& item) const { return m_folder.filePath(item); }
 
     /// Runs the command line in the copy, which is also its home, because stored work names its data relative to that.
-    Ended cli(const QStringList& arguments) const
+    Ended cli(const QStringList& arguments, const QStringList& environment = {}) const
     {
-        const QStringList inTheCopy{QStringLiteral("-C"), m_folder.path(), QStringLiteral("HOME=") + m_folder.path(),
-                                    program()};
-        return runProgram(QStringLiteral("env"), inTheCopy + arguments);
+        const QStringList inTheCopy{QStringLiteral("-C"), m_folder.path(), QStringLiteral("HOME=") + m_folder.path()};
+        return runProgram(QStringLiteral("env"), inTheCopy + environment + QStringList{program()} + arguments);
     }
 
 private:

@@ -154,8 +154,7 @@ const std::vector<VariedSetting>& commonVariedSettings()
 
 bool isSettingOfSites(const std::string& key)
 {
-    const std::optional<scenario::SiteKey> ofSite = scenario::findSiteKey(keyAtSite(key, "any"));
-    return ofSite && ofSite->general->info.path == key;
+    return scenario::siteValueNames().contains(key);
 }
 
 std::vector<std::string> variableSites(const Scenario& scenario)
@@ -213,12 +212,6 @@ std::vector<VariedSetting> variableSettings(const CompareForm& form, const Scena
     return settings;
 }
 
-Settings settingsForSweepOf(const std::string& key, const Scenario& scenario)
-{
-    const std::optional<Intervention> change = settingIntervention(scenario, key);
-    return change ? settingsThatFollow(scenario, *change) : Settings();
-}
-
 Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario)
 {
     using Question = CompareForm::Question;
@@ -234,8 +227,7 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
         GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form));
         request.vary.push_back(varied);
     }
-    Settings settings = request.vary.empty() ? Settings() : settingsForSweepOf(request.vary.front().key, lab);
-    settings.emplace_back(kSimulatedClockSetting);
+    Settings settings{kSimulatedClockSetting};
     if (form.question == Question::whatIf && form.setting.key == compare::kModelSizeKey) {
         GOSSIP_TRY_ASSIGN(const std::string stepTime, modelStepSetting(form.modelStepMs));
         settings.push_back(stepTime);

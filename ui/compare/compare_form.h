@@ -23,8 +23,6 @@ const std::vector<VariedSetting>& commonVariedSettings();
 
 /// Returns true if a single site can have its own value of \p key.
 bool isSettingOfSites(const std::string& key);
-/// Returns the settings with which a sweep of \p key reaches the sites that have their own value too.
-Settings settingsForSweepOf(const std::string& key, const Scenario& scenario);
 
 /// Returns the names of the sites of \p scenario whose settings can be varied alone.
 std::vector<std::string> variableSites(const Scenario& scenario);

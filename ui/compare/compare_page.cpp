@@ -227,7 +227,7 @@ bool ComparePage::hasLabMovedOn() const
     }
     Result<ScenarioDocument> document = m_lab.shownSetup().document;
     if (document && m_shown->sweptKey) {
-        document = document->with(settingsForSweepOf(*m_shown->sweptKey, document->scenario()));
+        document = document->withSitesFollowing(*m_shown->sweptKey);
     }
     if (!document) {
         return false;

@@ -41,8 +41,13 @@ ConditionControls::ConditionControls(LabSession& lab, QWidget* parent)
     m_link->setPlaceholderText(tr("Own"));
     addChoice(tr("Link"), m_link, [this](const QVariant& kind) {
         const Link& link = linkKinds().at(kind.toUInt()).typical;
+        const Scenario& next = m_lab.settings().scenario();
+        const auto hasOwnUpload = [](const auto& site) { return site.second.uploadMbps.has_value(); };
+        // The upload is named only if one is set, so that the usual change stays short in charts and reports.
+        const bool hasUpload = next.network.uploadMbps > 0.0 || std::ranges::any_of(next.sites, hasOwnUpload);
         set({{.latencyMs = link.latencyMs,
               .bandwidthMbps = link.bandwidthMbps,
+              .uploadMbps = hasUpload ? std::optional(link.uploadMbps) : std::nullopt,
               .packetLoss = link.packetLoss,
               .dropouts = link.dropouts}});
     });
@@ -190,7 +195,7 @@ void ConditionControls::showValuesOf(const ActiveInterventions& run)
 
 void ConditionControls::showValues(const SiteConditions& conditions)
 {
-    const LinkKind* kind = linkKindOf(conditions);
+    const LinkKind* kind = conditions.uploadMbps > 0.0 ? nullptr : linkKindOf(conditions);
     const auto select = [](QComboBox* box, int row) {
         if (row != box->currentIndex()) {  // Otherwise an open list would lose the item that the user is pointing at.
             box->setCurrentIndex(row);

@@ -307,7 +307,7 @@ Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
         }
         GOSSIP_TRY_ASSIGN(ComparisonOutcome stored, openComparisonFolder(arguments.source, arguments.common));
         const bool hasRunsLeft = !stored.isComplete || !arguments.seeds.empty();
-        if (stored.plan.version != kResultVersion && arguments.common.options.resume) {
+        if (stored.plan.version != kPlanVersion && arguments.common.options.resume) {
             if (!hasRunsLeft) {
                 return print(stored, arguments.source);
             }

@@ -14,7 +14,6 @@
 #include "engine/learning/model_files/model_export.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/folder/summary_json.h"
-#include "engine/run/metrics/learning_check.h"
 #include "engine/run/run.h"
 #include "engine/study/study_folder.h"
 #include "engine/study/study_model.h"
@@ -49,7 +48,10 @@ constexpr OptionRange kWorkerIndexRange{0, 1e6};
 /// Parses "mean", "best", "before-loss" or a worker's index.
 Result<ModelChoice> readModelChoice(const std::string& text)
 {
-    if (text.empty() || text == "mean") {
+    if (text.empty()) {
+        return ModelChoice{ModelChoice::kDefault};
+    }
+    if (text == "mean") {
         return ModelChoice{};
     }
     if (text == "best") {
@@ -249,16 +251,6 @@ Result<int> exportDocument(const ExportArguments& arguments)
     return isPdf ? printDiagnostic(written.error().str(), kExitFailed) : exitCodeOf(written.error());
 }
 
-void offerModelBeforeLoss(const std::string& folder)
-{
-    const std::optional<SummaryFile> file = readSummaryFile(folder);
-    if (file && file->summary.beforeLoss) {
-        const std::string why = describeLoss(*file->summary.beforeLoss).str();
-        printDiagnostic("Note: this is the final model. " + why + " For the earlier one, add --model before-loss.",
-                        kExitDone);
-    }
-}
-
 /// Exports a folder to a file for another program. Returns the exit code.
 Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
@@ -294,9 +286,6 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     for (const LocalizedText& note : notes) {
         printDiagnostic(note.str(), kExitDone);
     }
-    if (isModelFormat(arguments.file) && arguments.model.empty()) {
-        offerModelBeforeLoss(arguments.folder);
-    }
     return kExitDone;
 }
 
@@ -324,8 +313,9 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command
         ->add_option("--model", arguments->model,
                      "For .onnx and .safetensors. Of a study: alone, together or centralized "
-                     "(default: that of the headline). Of a run: mean (the averaged model; default), best (on "
-                     "validation data), before-loss (from before workers were lost for good) or a worker index from 0")
+                     "(default: that of the headline). Of a run: mean (the final averaged model), best (on "
+                     "validation data), before-loss (from before workers were lost for good) or a worker index from 0 "
+                     "(default: the best of the first three)")
         ->type_name("WHICH");
     command
         ->add_option("--site", arguments->site,

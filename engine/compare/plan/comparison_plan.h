@@ -76,9 +76,12 @@ struct Trial {
     [[nodiscard]] bool isExtended() const { return !isTuning && cutoffS; }
 };
 
+/// The major version that last changed what the runs of a plan simulate. Runs of different versions must not be mixed.
+inline constexpr int kPlanVersion = 6;
+
 /// All runs of a comparison and what they have in common.
 struct ComparisonPlan {
-    int version = kResultVersion;  ///< The version by whose rules its runs are planned and measured.
+    int version = kPlanVersion;  ///< The version by whose rules its runs are planned and measured.
     /// If true, each variant searches for the settings that it should use; see engine/compare/search/search.h.
     bool searches = false;
     /// Set if a search has no runs, because the user's test set has only this many defects; see kMinTestedDefects.

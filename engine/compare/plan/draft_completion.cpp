@@ -115,7 +115,7 @@ Result<void> writeSpecification(PlanDraft& draft, bool hasNotes)
     // protocol or a varied key may give such a setting an effect, however.
     const bool canOmitUnused = plan.keys.empty() && findProtocol(draft.common().protocol.id)->followsTopology;
     const Json document = Json::parse(canOmitUnused ? plan.scenario.fileText() : plan.scenario.json());
-    Json stored{{"schema_version", 1},  {"experiment", "comparison"}, {kVersionKey, kResultVersion},
+    Json stored{{"schema_version", 1},  {"experiment", "comparison"}, {kVersionKey, kPlanVersion},
                 {"scenario", document}, {"variants", Json::array()},  {"seeds", plan.seeds},
                 {"tune", plan.searches}};
     if (plan.tooFewDefects) {

@@ -4,7 +4,10 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/core/json/simple_values.h"
+#include "engine/scenario/keys/keys.h"
 
+#include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace gossip::compare {
@@ -236,6 +239,21 @@ Result<void> applyTroubles(PlanDraft& draft)
     return {};
 }
 
+/// Takes the sites' own values out of the common scenario where every variant replaces them, so that no result lists
+/// them among its conditions.
+Result<void> dropReplacedValuesOfSites(PlanDraft& draft)
+{
+    for (const std::string& key : scenario::siteValueNames() | std::views::keys) {
+        const auto replacesIt = [&key](const VariantDraft& variant) {
+            return variant.settings.contains(key) && !variant.settings.contains("sites");
+        };
+        if (!draft.common().sites.empty() && std::ranges::all_of(draft.variants, replacesIt)) {
+            GOSSIP_TRY_ASSIGN(draft.plan.scenario, draft.plan.scenario.withSitesFollowing(key));
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<void> readIntoDraft(PlanDraft& draft, const ScenarioResolver& resolver)
@@ -248,7 +266,8 @@ Result<void> readIntoDraft(PlanDraft& draft, const ScenarioResolver& resolver)
     GOSSIP_TRY(multiplyByProtocols(draft));
     GOSSIP_TRY(multiplyByVariedValues(draft));
     GOSSIP_TRY(multiplyByTroubles(draft));
-    return applyTroubles(draft);
+    GOSSIP_TRY(applyTroubles(draft));
+    return dropReplacedValuesOfSites(draft);
 }
 
 }  // namespace gossip::compare

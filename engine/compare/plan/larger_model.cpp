@@ -69,7 +69,7 @@ int standInDimension(const Scenario& scenario)
         }
     }
     // A global average divides the vector among the workers, and would wait for the largest of unequal parts.
-    const int parts = findProtocol(scenario.protocol.id)->sendsFragments ? scenario.workers.count : 1;
+    const int parts = findProtocol(scenario.protocol.id)->sharesOneModel ? scenario.workers.count : 1;
     return int(std::min(parts * std::ceil(dimension / parts), largestValueOf(kDimensionKey)));
 }
 

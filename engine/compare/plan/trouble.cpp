@@ -100,6 +100,10 @@ Json compare::troubleSettings(const Scenario& scenario, Trouble trouble)
             settings[key] = Json::parse(fieldValue(troubled, key));
         }
     }
+    // A value for all sites would replace their own, even those that are worse.
+    if (!scenario.sites.empty() && troubled.network != scenario.network) {
+        settings["sites"] = Json::parse(fieldValue(troubled, "sites"));
+    }
     return settings;
 }
 

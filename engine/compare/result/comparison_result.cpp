@@ -312,7 +312,7 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
         result.troubles = troubleTableOf(result, evidence);
     }
     result.notes = outcome.plan.notes;
-    if (outcome.plan.version != kResultVersion) {
+    if (outcome.plan.version < kResultVersion) {
         result.notes.push_back({GOSSIP_TEXT("Version %1 measured the traffic and the time to the target differently, "
                                             "so do not compare them with newer results."),
                                 {std::to_string(outcome.plan.version)}});

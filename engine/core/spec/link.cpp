@@ -27,6 +27,8 @@ std::span<const LinkField> linkFields()
         {"jitter_ms", &Link::jitterMs, &LinkChange::jitterMs, milliseconds, singleLink, GOSSIP_TEXT("jitter %1 ms")},
         {"bandwidth_mbps", &Link::bandwidthMbps, &LinkChange::bandwidthMbps, megabitsPerSecond, both,
          GOSSIP_TEXT("bandwidth %1 Mbit/s")},
+        {"upload_mbps", &Link::uploadMbps, &LinkChange::uploadMbps, megabitsPerSecond, site,
+         GOSSIP_TEXT("upload %1 Mbit/s")},
         {"packet_loss", &Link::packetLoss, &LinkChange::packetLoss, probability, both, GOSSIP_TEXT("packet loss %1")},
         {"loss", &Link::loss, &LinkChange::loss, probability, singleLink, GOSSIP_TEXT("dropped messages %1")},
         {"dropouts", &Link::dropouts, &LinkChange::dropouts, shareOfTime, site, GOSSIP_TEXT("dropouts %1")},
@@ -53,11 +55,27 @@ void changeLink(LinkChange& link, const LinkChange& change)
 
 void takeWorse(Link& link, const Link& other)
 {
+    const double upMbps = narrowerMbps(uplinkMbps(link), uplinkMbps(other));
     for (const LinkField& field : linkFields()) {
         double& value = link.*field.value;
         const double theirs = other.*field.value;
         value = field.unit == LinkUnit::megabitsPerSecond ? narrowerMbps(value, theirs) : std::max(value, theirs);
     }
+    link.uploadMbps = upMbps == link.bandwidthMbps ? 0.0 : upMbps;
+}
+
+double uplinkMbps(const Link& link)
+{
+    return link.uploadMbps > 0.0 ? link.uploadMbps : link.bandwidthMbps;
+}
+
+Link pathBetween(const Link& from, const Link& to)
+{
+    Link path = from;
+    takeWorse(path, to);
+    path.bandwidthMbps = narrowerMbps(uplinkMbps(from), to.bandwidthMbps);
+    path.uploadMbps = 0.0;
+    return path;
 }
 
 }  // namespace gossip

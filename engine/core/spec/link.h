@@ -14,7 +14,8 @@ struct LinkValues {
     Value latencyMs = {};
     /// The scale j of the extra delay |N(0, j²)|, which has mean 0.80 j and standard deviation 0.60 j.
     Value jitterMs = {};
-    Value bandwidthMbps = {};  ///< Of each replica's uplink and downlink, in 10^6 bit/s; 0 is unlimited.
+    Value bandwidthMbps = {};  ///< Of a site's downlink and uplink, in 10^6 bit/s; 0 is unlimited.
+    Value uploadMbps = {};     ///< Of the uplink, if that differs; 0 is as bandwidthMbps.
     /// Probability that a packet is lost, in one direction. TCP sends it again, so it delays messages and drops none,
     /// unless it is 1.
     Value packetLoss = {};
@@ -58,5 +59,10 @@ void changeLink(Link& link, const LinkChange& change);
 void changeLink(LinkChange& link, const LinkChange& change);
 /// Gives \p link each value of \p other that is worse.
 void takeWorse(Link& link, const Link& other);
+
+/// Returns the bandwidth of the uplink of a site with this \p link [10^6 bit/s], or 0 if it is unlimited.
+double uplinkMbps(const Link& link);
+/// Returns what a message meets on its way from a site with the link \p from to one with the link \p to.
+Link pathBetween(const Link& from, const Link& to);
 
 }  // namespace gossip

@@ -99,6 +99,9 @@ LocalizedText conditionsLabel(const SiteConditions& conditions, const SiteCondit
     constexpr std::array kPcWords{GOSSIP_TEXT("PC always on"), GOSSIP_TEXT("slow PC"), GOSSIP_TEXT("busy PC"),
                                   GOSSIP_TEXT("PC off at times")};
     std::vector<LocalizedText> words = linkWords(conditions, usual);
+    if (conditions.uploadMbps != usual.uploadMbps && uplinkMbps(conditions) > 0.0) {
+        words.push_back({GOSSIP_TEXT("upload %1 Mbit/s"), {formatSignificant(uplinkMbps(conditions), 4)}});
+    }
     if (conditions.dropouts != usual.dropouts) {
         words.push_back({GOSSIP_TEXT("dropouts %1"), {formatCompactPercent(conditions.dropouts)}});
     }

@@ -71,17 +71,17 @@ bool fullyOverrides(const Intervention& later, const Intervention& before)
 
 }  // namespace
 
-std::optional<double> lastingS(const Intervention& intervention)
+std::optional<double> InterventionInstance::lastingS() const
 {
     if (intervention.kind == InterventionKind::dropout) {
-        return silenceAfterDropoutS(intervention.forS.value_or(0.0));
+        return silence.untilS - intervention.atS;
     }
     return intervention.forS;
 }
 
 double InterventionInstance::untilS() const
 {
-    const std::optional<double> forS = lastingS(intervention);
+    const std::optional<double> forS = lastingS();
     return isActive() && forS ? intervention.atS + *forS : endedS;
 }
 
@@ -97,6 +97,9 @@ ActiveInterventions::ActiveInterventions(const Scenario& scenario, bool hasServe
     for (std::size_t worker = 0; worker < groups.size(); ++worker) {
         if (groups[worker] >= 0) {
             m_firstOfSite[worker] = firstOfGroup.try_emplace(groups[worker], int(worker)).first->second;
+        }
+        if (m_firstOfSite[worker] != int(worker)) {
+            ++m_workersAtSharedSite.try_emplace(m_firstOfSite[worker], 1).first->second;
         }
     }
     refresh();
@@ -132,7 +135,27 @@ ActiveInterventions::Change ActiveInterventions::apply(const Intervention& inter
         begin(intervention, nowS, change);
     }
     refresh();
+    if (affectsLinks(intervention.kind)) {
+        endLapsedRandomFaults(nowS, change);
+    }
     return change;
+}
+
+/// Ends the random faults of the sites that no longer have such faults. They could otherwise outlast their setting.
+void ActiveInterventions::endLapsedRandomFaults(double nowS, Change& change)
+{
+    const auto hasLapsed = [this](const Intervention& fault) {
+        if (!fault.isRandom || fault.workers.empty()) {
+            return false;
+        }
+        const ReplicaInterventions& site = at(fault.workers.front());
+        if (fault.kind == InterventionKind::dropout) {
+            return site.link.dropouts == 0.0;
+        }
+        return site.pc != (fault.kind == InterventionKind::crash ? PcKind::switchedOff : PcKind::busy);
+    };
+    endIf(hasLapsed, nowS, change);
+    refresh();
 }
 
 /// Forgets the ended random faults, and the oldest other ones beyond kMaxEnded. It is called before a change rather
@@ -167,6 +190,11 @@ void ActiveInterventions::begin(const Intervention& intervention, double nowS, C
     ++m_lastId;
     m_all.push_back({.id = m_lastId, .intervention = intervention});
     m_all.back().intervention.atS = nowS;
+    if (intervention.kind == InterventionKind::dropout && !intervention.workers.empty()) {
+        m_all.back().silence =
+            at(intervention.workers.front())
+                .silence.withDropout(nowS, intervention.forS.value_or(0.0), 2e-3 * m_worstSiteLink.latencyMs);
+    }
     change.begun.push_back(m_lastId);
 }
 
@@ -235,14 +263,19 @@ bool ActiveInterventions::changesAnyProbability(const Intervention& intervention
 ActiveInterventions::Change ActiveInterventions::end(const std::vector<std::uint64_t>& ids, double nowS)
 {
     Change change;
+    bool changesLinks = false;
     for (const std::uint64_t id : ids) {
         const auto found = std::ranges::find(m_all, id, &InterventionInstance::id);
         if (found != m_all.end() && found->isActive()) {
             found->endedS = nowS;
             change.ended.push_back(id);
+            changesLinks |= affectsLinks(found->intervention.kind);
         }
     }
     refresh();
+    if (changesLinks) {
+        endLapsedRandomFaults(nowS, change);
+    }
     return change;
 }
 
@@ -381,6 +414,8 @@ void ActiveInterventions::refresh()
     m_globalSpec = m_network;
     changeLink(m_globalSpec, m_globalOverrides.values);
     applySiteSettings();
+    findWorstSiteLink();
+    m_hasPlainLinks = m_sites.empty() && m_workersAtSharedSite.empty() && m_globalSpec.uploadMbps == 0.0;
 }
 
 /// Gives each replica the link and the PC of its site.
@@ -391,13 +426,11 @@ void ActiveInterventions::applySiteSettings()
         replica.pc = m_globalPc;
     }
     m_replicas.back().pc = PcKind::alwaysOn;
-    m_worstSiteLink = m_globalSpec;
     std::vector<bool> hasOwn(m_sites.empty() ? 0 : m_replicas.size(), false);
     for (const auto& [site, own] : m_sites) {
         Link link = m_globalSpec;
         changeLink(link, own);
         const PcKind pc = own.pc.value_or(m_globalPc);
-        takeWorse(m_worstSiteLink, link);
         for (const int worker : m_scenarioSites->workers.at(site)) {
             if (hasOwn[std::size_t(worker)]) {
                 takeWorse(at(worker).link, link);
@@ -413,6 +446,26 @@ void ActiveInterventions::applySiteSettings()
         if (replica.pc == PcKind::slow) {
             replica.slowFactor = std::max(replica.slowFactor, m_pc.slowFactor);
         }
+    }
+}
+
+void ActiveInterventions::findWorstSiteLink()
+{
+    m_worstSiteLink = m_globalSpec;
+    m_worstSiteLink.uploadMbps = 0.0;
+    const auto takeShareOf = [this](const Link& link, int workers) {
+        Link share = pathBetween(link, link);
+        share.bandwidthMbps /= workers;
+        takeWorse(m_worstSiteLink, share);
+    };
+    takeShareOf(m_globalSpec, 1);
+    for (const auto& [site, own] : m_sites) {
+        for (const int worker : m_scenarioSites->workers.at(site)) {
+            takeShareOf(at(worker).link, 1);
+        }
+    }
+    for (const auto& [first, workers] : m_workersAtSharedSite) {
+        takeShareOf(at(first).link, workers);
     }
 }
 
@@ -466,7 +519,7 @@ void ActiveInterventions::overlay(const InterventionInstance& instance)
         m_hasDropouts = true;
         for (const int worker : intervention.workers) {
             at(worker).dropout = instance.id;
-            at(worker).silence = at(worker).silence.joinedWith({intervention.atS, instance.untilS()});
+            at(worker).silence = at(worker).silence.joinedWith(instance.silence);
         }
         break;
     case InterventionKind::link:
@@ -571,10 +624,10 @@ void ActiveInterventions::overrideSettings(LinkSettings& settings, const Interve
 Link ActiveInterventions::link(int from, int to) const
 {
     Link path = m_globalSpec;
-    // The link from a replica to itself stands for its uplink.
-    if (!m_sites.empty() && (from == to || firstOfSite(from) != firstOfSite(to))) {
-        path = at(from).link;
-        takeWorse(path, at(to).link);
+    if (!m_hasPlainLinks) {
+        // Jitter and dropped messages are no values of a site, so they also hold within one.
+        path = areAtOneSite(from, to) ? Link{.jitterMs = path.jitterMs, .loss = path.loss}
+                                      : pathBetween(at(from).link, at(to).link);
     }
     if (m_links.empty()) {
         return path;
@@ -587,6 +640,16 @@ Link ActiveInterventions::link(int from, int to) const
         }
     }
     return path;
+}
+
+std::optional<double> ActiveInterventions::portMbps(int replica) const
+{
+    const auto found = m_links.find(keyOf(replicaOf(replica), kAnyReplica));
+    if (found == m_links.end() ||
+        found->second.precedence.bandwidthMbps <= m_globalOverrides.precedence.bandwidthMbps) {
+        return std::nullopt;
+    }
+    return found->second.values.bandwidthMbps;
 }
 
 double ActiveInterventions::cutSinceS(int a, int b) const
@@ -642,7 +705,9 @@ bool ActiveInterventions::isPartitioned() const
 
 NetworkSpec worstSiteLinkOf(const Scenario& scenario)
 {
-    return scenario.sites.empty() ? scenario.network : ActiveInterventions(scenario, false).worstSiteLink();
+    const bool hasPlainLinks =
+        scenario.sites.empty() && scenario.workers.groups.empty() && scenario.network.uploadMbps == 0.0;
+    return hasPlainLinks ? scenario.network : ActiveInterventions(scenario, false).worstSiteLink();
 }
 
 }  // namespace gossip

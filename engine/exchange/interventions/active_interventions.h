@@ -20,15 +20,15 @@
 /// carry it, and replaying the events of a run folder reproduces it.
 namespace gossip {
 
-/// Returns how long \p intervention lasts by itself, if it has a duration. A dropout lasts until messages cross again.
-std::optional<double> lastingS(const Intervention& intervention);
-
 /// One occurrence of an intervention, from its start to its end.
 struct InterventionInstance {
     std::uint64_t id = 0;       ///< Assigned in order of creation, starting at 1.
     Intervention intervention;  ///< The kind, targets and settings; `atS` is the actual start time.
     double endedS = std::numeric_limits<double>::infinity();  ///< Infinite while the intervention is active.
+    Silence silence = {};  ///< For a dropout, which lasts until messages cross again.
 
+    /// Returns how long the intervention lasts by itself, if it has a duration.
+    [[nodiscard]] std::optional<double> lastingS() const;
     [[nodiscard]] bool isActive() const { return endedS == std::numeric_limits<double>::infinity(); }
     /// Returns the time at which the intervention ended or will expire, or infinity if it lasts until it is ended
     /// explicitly.
@@ -47,7 +47,7 @@ struct InterventionInstance {
 ///
 /// Beneath the faults on links lie the sites. A site has the link and the PC of all sites, except for the values that
 /// `sites` or a `site` intervention gives it. Between two sites, the worse of each value holds. The workers of one site
-/// among themselves, and the server, have the link of all sites.
+/// share its link, and their messages to each other bypass it. The server has the link of all sites.
 ///
 /// Workers are numbered as in Intervention (kServerReplica is the server); queries by replica also accept the server's
 /// replica number, which follows the workers'. This is a plain value type without synchronization. Queries by replica
@@ -111,10 +111,15 @@ public:
     }
     /// Returns true if every site has the dropouts and the PC that it has in \p other.
     [[nodiscard]] bool hasSameRandomFaults(const ActiveInterventions& other) const;
-    /// Returns network() with the worst of each value that any site has.
+    /// Returns network() with the worst of each value that any site has. Its bandwidth is the least that a worker gets
+    /// of its site's uplink or downlink.
     [[nodiscard]] const NetworkSpec& worstSiteLink() const { return m_worstSiteLink; }
     /// Returns the replica number of the first worker at the site of \p replica. The server is a site by itself.
     [[nodiscard]] int firstOfSite(int replica) const { return m_firstOfSite[std::size_t(replicaOf(replica))]; }
+    [[nodiscard]] bool areAtOneSite(int a, int b) const { return a != b && firstOfSite(a) == firstOfSite(b); }
+    [[nodiscard]] const Link& linkOfSite(int replica) const { return at(replica).link; }
+    /// Returns the bandwidth that a fault has given to all links of \p replica together, if one has.
+    [[nodiscard]] std::optional<double> portMbps(int replica) const;
     [[nodiscard]] bool hasDropouts() const { return m_hasDropouts; }
     [[nodiscard]] bool isInDropout(int replica) const { return at(replica).dropout != 0; }
     /// Returns the time for which the active dropouts silence the link between \p a and \p b.
@@ -195,10 +200,12 @@ private:
     void endFor(InterventionKind kind, const std::vector<int>& workers, double nowS, Change& change);
     template <class Predicate>
     void endIf(const Predicate& shouldEnd, double nowS, Change& change);
+    void endLapsedRandomFaults(double nowS, Change& change);
     void pruneEnded();
     void refresh();
     void overlay(const InterventionInstance& instance);
     void applySiteSettings();
+    void findWorstSiteLink();
     void applySiteChange(const Intervention& change);
     void applyProbability(const Intervention& intervention);
     void applyLinkFault(const Intervention& intervention);
@@ -215,7 +222,8 @@ private:
         std::map<std::string, SiteSpec> own;
     };
     std::shared_ptr<const Sites> m_scenarioSites = std::make_shared<const Sites>();
-    std::vector<int> m_firstOfSite;  ///< The server is last.
+    std::vector<int> m_firstOfSite;            ///< The server is last.
+    std::map<int, int> m_workersAtSharedSite;  ///< By the first worker, for the sites that have several.
     std::vector<InterventionInstance> m_all;
     std::uint64_t m_lastId = 0;
 
@@ -227,6 +235,7 @@ private:
     PcKind m_globalPc = PcKind::alwaysOn;
     std::map<std::string, SiteSpec> m_sites;  ///< What each site has of its own.
     NetworkSpec m_worstSiteLink;
+    bool m_hasPlainLinks = true;  ///< True if m_globalSpec holds between any two replicas, unless a fault changes it.
     bool m_hasDropouts = false;
     /// Overrides for individual links and replicas, keyed by keyOf().
     std::unordered_map<std::uint64_t, LinkSettings> m_links;

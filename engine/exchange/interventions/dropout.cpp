@@ -4,7 +4,6 @@
 #include "engine/core/spec/network_spec.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace gossip {
 
@@ -18,17 +17,30 @@ Silence Silence::joinedWith(const Silence& other) const
     return {std::min(sinceS, other.sinceS), std::max(untilS, other.untilS)};
 }
 
-double silenceAfterDropoutS(double dropoutS)
+Silence Silence::withDropout(double atS, double forS, double roundTripS) const
 {
-    // Linux's retransmission timer begins at 0.2 s plus the round trip, for which 50 ms stand, and doubles.
-    for (const double retryS : {0.0, 0.25, 0.75, 1.75}) {
+    const double beganS = atS < untilS ? sinceS : atS;
+    if (atS + forS <= untilS) {
+        return *this;
+    }
+    return {beganS, beganS + silenceAfterDropoutS(atS + forS - beganS, roundTripS)};
+}
+
+// The numbers of round trips are fitted to real processes; results/forecast.md checks them on other dropouts.
+double silenceAfterDropoutS(double dropoutS, double roundTripS)
+{
+    // Linux's retransmission timer begins at about 0.25 s, and doubles. The connection then has to speed up again.
+    constexpr double kRecoveryRoundTrips = 5.0;
+    constexpr double kJustInTimeS = kSilenceS - 0.01;
+    for (const double retryS : {0.25, 0.75, 1.75}) {
         if (dropoutS <= retryS) {
-            return retryS;
+            return dropoutS > 0.0 ? std::min(retryS + kRecoveryRoundTrips * roundTripS, kJustInTimeS) : 0.0;
         }
     }
-    // A PC that dials sends a packet about once a second. The handshake and the first status report follow.
-    constexpr double kReconnectS = 0.5;
-    return kSilenceS + std::ceil(std::max(0.0, dropoutS - kSilenceS)) + kReconnectS;
+    // A PC that dials sends a packet about once a second. The handshakes and the first status reports follow.
+    constexpr double kDialS = 0.7;
+    constexpr double kReconnectRoundTrips = 13.0;
+    return dropoutS + kDialS + kReconnectRoundTrips * roundTripS;
 }
 
 }  // namespace gossip

@@ -17,10 +17,15 @@ struct Silence {
     [[nodiscard]] double givenUpS() const;
     /// Returns the time from the earlier beginning to the later end.
     [[nodiscard]] Silence joinedWith(const Silence& other) const;
+    /// Returns the silence that a dropout from \p atS causes on a link that has this one. If the retry that would have
+    /// ended this silence fails, the two are one long dropout.
+    [[nodiscard]] Silence withDropout(double atS, double forS, double roundTripS) const;
+
+    bool operator==(const Silence&) const = default;
 };
 
 /// Returns for how long nothing crosses a link that is down for \p dropoutS, because it takes a retry to find it up
 /// [s].
-double silenceAfterDropoutS(double dropoutS);
+double silenceAfterDropoutS(double dropoutS, double roundTripS);
 
 }  // namespace gossip

@@ -13,9 +13,10 @@ void serializeIntervention(Archive& archive, Intervention& intervention, int rep
     archive.seconds(intervention.atS);
     archive.enumeration(intervention.kind, interventionKinds().back().kind);
     // kMaxTimeS also serves as a generous bound for the settings that are not times.
-    for (std::optional<double>* setting : {&intervention.forS, &intervention.latencyMs, &intervention.jitterMs,
-                                           &intervention.bandwidthMbps, &intervention.packetLoss, &intervention.loss}) {
-        archive.paddedOptional(*setting, [&](double& value) { archive.bounded(value, 0.0, kMaxTimeS); });
+    archive.optional(intervention.forS, [&](double& forS) { archive.seconds(forS); });
+    for (const LinkField& field : linkFields()) {
+        const double maximum = field.unit == LinkUnit::shareOfTime ? kMaxFaultShare : kMaxTimeS;
+        archive.optional(intervention.*field.change, [&](double& value) { archive.bounded(value, 0.0, maximum); });
     }
     archive.boundedSequence(intervention.workers, lowestReplica, replicas - 1);
     for (int* endpoint : {&intervention.from, &intervention.to}) {
@@ -27,11 +28,8 @@ void serializeIntervention(Archive& archive, Intervention& intervention, int rep
     archive.bounded(intervention.factor, 0.0, kMaxTimeS);
     archive.bounded(intervention.probability, 0.0, 1.0);
     archive.enumeration(intervention.mode, CorruptMode::labelFlip);
-    if (!archive.predates(5)) {
-        archive(intervention.site, intervention.isRandom);
-        archive.optional(intervention.dropouts, [&](double& share) { archive.bounded(share, 0.0, kMaxFaultShare); });
-        archive.optional(intervention.pc, [&](PcKind& pc) { archive.enumeration(pc, PcKind::switchedOff); });
-    }
+    archive(intervention.site, intervention.isRandom);
+    archive.optional(intervention.pc, [&](PcKind& pc) { archive.enumeration(pc, PcKind::switchedOff); });
 }
 
 void serializeInterventionInstances(Archive& archive, std::vector<InterventionInstance>& instances, int replicas,
@@ -47,6 +45,9 @@ void serializeInterventionInstances(Archive& archive, std::vector<InterventionIn
             each.endedS = endedS;
         }
         serializeIntervention(archive, each.intervention, replicas, hasServer);
+        if (archive.flag(each.silence.exists())) {
+            archive.seconds(each.silence.sinceS, each.silence.untilS);
+        }
     });
 }
 

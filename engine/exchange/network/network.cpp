@@ -145,17 +145,18 @@ Departure Network::plan(int from, int to, const Link& link, std::size_t wholeByt
     const TcpConnection::Arrival overTcp =
         connection.tcp.send(std::max(admittedS, silence.untilS), bytes, link, sender.packetRandom);
     // The turn on the uplink is taken now, even if TCP sends later, so that a slow connection holds up no other.
-    const double turnS = sender.uplink.serve(nowS, accessS(from, link, bytes));
-    const double leftS = sender.uplink.freeS;
+    const auto [turnS, leftS] =
+        takeTurn(&ReplicaLinks::uplink, from, occupancyAt(End::sender, from, to, link, bytes), nowS);
     connection.tcp.keepBusyUntil(leftS);
 
     Departure departure{.bytes = bytes,
                         .firstByteS = std::max(overTcp.firstByteS, turnS + latencyS) + jitterS,
                         .lastByteS = std::max(overTcp.lastByteS, leftS + latencyS) + jitterS,
-                        .downlinkS = accessS(to, link, bytes)};
+                        .downlink = occupancyAt(End::receiver, from, to, link, bytes)};
     // Jitter cannot make a message overtake the one before it.
     departure.lastByteS = std::max(departure.lastByteS, connection.lastByteS);
-    departure.reachS = std::max({departure.lastByteS - departure.downlinkS, departure.firstByteS, connection.reachS});
+    departure.reachS =
+        std::max({departure.lastByteS - departure.downlink.longerS(), departure.firstByteS, connection.reachS});
     connection.lastByteS = departure.lastByteS;
     connection.reachS = departure.reachS;
 
@@ -165,36 +166,55 @@ Departure Network::plan(int from, int to, const Link& link, std::size_t wholeByt
     connection.window.add({bytes, departure.lastByteS, acknowledgedS, crossing}, admittedS, nowS);
     connection.expiryS = std::max({connection.expiryS, acknowledgedS, connection.tcp.expiryS(link)});
 
-    const double bufferS = accessS(from, link, kUplinkBufferBytes / double(m_replicas.size()));
+    const double bufferS =
+        occupancyAt(End::sender, from, to, link, kUplinkBufferBytes / double(m_replicas.size())).longerS();
     // What waits for a PC that has been given up no longer holds the sender's other messages back.
     const double queuedUntilS = std::max(std::min(admittedS, silence.givenUpS()), turnS - bufferS);
-    std::erase_if(sender.queuedUntilS, [nowS](double untilS) { return untilS <= nowS; });
+    std::erase_if(sender.queued, [nowS](const Queued& each) { return each.untilS <= nowS; });
     if (queuedUntilS > nowS) {
-        sender.queuedUntilS.push_back(queuedUntilS);
+        sender.queued.push_back({queuedUntilS, m_activeInterventions->areAtOneSite(from, to)});
     }
     return departure;
 }
 
-double Network::accessS(int replica, const Link& link, double bytes) const
+Occupancy Network::occupancyAt(End end, int from, int to, const Link& path, double bytes) const
 {
-    const double linkS = serializationS(link.bandwidthMbps, bytes);
-    if (!m_activeInterventions->hasLinkFaults()) {
-        return linkS;
+    const ActiveInterventions& links = *m_activeInterventions;
+    const int replica = end == End::sender ? from : to;
+    // A fault can also make a path faster than the links at its ends.
+    const double pathS = serializationS(path.bandwidthMbps, bytes);
+    const auto timeAt = [&](double mbps) { return std::min(pathS, serializationS(mbps, bytes)); };
+    const Link& site = links.linkOfSite(replica);
+    const double siteMbps = end == End::sender ? uplinkMbps(site) : site.bandwidthMbps;
+    return {.siteS = links.areAtOneSite(from, to) ? 0.0 : timeAt(siteMbps),
+            .portS = timeAt(links.portMbps(replica).value_or(0.0))};
+}
+
+Network::Turn Network::takeTurn(Direction ReplicaLinks::*direction, int replica, const Occupancy& occupancy,
+                                double fromS)
+{
+    SerialResource& site = (m_replicas[std::size_t(m_activeInterventions->firstOfSite(replica))].*direction).site;
+    SerialResource& port = (m_replicas[std::size_t(replica)].*direction).port;
+    Turn turn{fromS, fromS};
+    for (const auto& [link, durationS] : {std::pair(&site, occupancy.siteS), std::pair(&port, occupancy.portS)}) {
+        if (durationS > 0.0) {
+            turn.beginS = std::max(turn.beginS, link->serve(fromS, durationS));
+            turn.endS = std::max(turn.endS, link->freeS);
+        }
     }
-    // The link from a replica to itself has the faults on all of its links, and none of those on a single one.
-    const double ownMbps = m_activeInterventions->link(replica, replica).bandwidthMbps;
-    return std::min(linkS, serializationS(ownMbps, bytes));
+    return turn;
+}
+
+const Network::ReplicaLinks& Network::siteOf(int replica) const
+{
+    return m_replicas[std::size_t(m_activeInterventions->firstOfSite(replica))];
 }
 
 double Network::arrive(int from, int to, const Departure& departure)
 {
     const Lock lock(m_mutex);
-    double deliveredS = departure.lastByteS;
-    if (departure.downlinkS > 0.0) {
-        SerialResource& downlink = m_replicas[std::size_t(to)].downlink;
-        downlink.serve(departure.firstByteS, departure.downlinkS);
-        deliveredS = std::max(deliveredS, downlink.freeS);
-    }
+    double deliveredS = std::max(departure.lastByteS,
+                                 takeTurn(&ReplicaLinks::downlink, to, departure.downlink, departure.firstByteS).endS);
     if (to == m_server) {
         deliveredS = handleAtServer(departure.reachS, deliveredS);
     }
@@ -218,9 +238,11 @@ void Network::cancelAfter(double nowS)
 {
     const Lock lock(m_mutex);
     for (ReplicaLinks& replica : m_replicas) {
-        replica.uplink.cancelAfter(nowS);
-        replica.downlink.cancelAfter(nowS);
-        replica.queuedUntilS.clear();
+        for (Direction* direction : {&replica.uplink, &replica.downlink}) {
+            direction->site.cancelAfter(nowS);
+            direction->port.cancelAfter(nowS);
+        }
+        replica.queued.clear();
     }
     for (const ExchangeRow& rest : uncrossedAt(nowS)) {
         subtractTraffic(m_totals, rest);
@@ -280,11 +302,14 @@ double Network::handleAtServer(double reachS, double receivedS)
     return handledS;
 }
 
-int Network::queuedCount(int replica, double nowS) const
+int Network::queuedCount(int replica, double nowS, std::optional<int> to) const
 {
     const Lock lock(m_mutex);
-    const std::vector<double>& untilS = m_replicas[std::size_t(replica)].queuedUntilS;
-    return int(std::count_if(untilS.begin(), untilS.end(), [nowS](double endS) { return endS > nowS; }));
+    const bool staysAtSite = to && m_activeInterventions->areAtOneSite(replica, *to);
+    const auto isInTheWay = [&](const Queued& each) {
+        return each.untilS > nowS && (each.staysAtSite || !staysAtSite);
+    };
+    return int(std::ranges::count_if(m_replicas[std::size_t(replica)].queued, isInTheWay));
 }
 
 int Network::waitingAtServer(double nowS) const
@@ -297,7 +322,8 @@ int Network::waitingAtServer(double nowS) const
 double Network::uplinkBusyS(int replica, double nowS) const
 {
     const Lock lock(m_mutex);
-    return std::max(0.0, m_replicas[std::size_t(replica)].uplink.freeS - nowS);
+    return std::max({nowS, siteOf(replica).uplink.site.freeS, m_replicas[std::size_t(replica)].uplink.port.freeS}) -
+           nowS;
 }
 
 bool Network::deliver(int from, int to)
@@ -448,10 +474,12 @@ std::vector<std::uint64_t> Network::bytesByReplica(double nowS) const
 std::vector<double> Network::busyByReplica(double nowS) const
 {
     const Lock lock(m_mutex);
-    std::vector<double> busy(m_replicas.size());
-    std::transform(m_replicas.begin(), m_replicas.end(), busy.begin(), [nowS](const ReplicaLinks& replica) {
-        return std::max(replica.uplink.busyUntil(nowS), replica.downlink.busyUntil(nowS));
-    });
+    std::vector<double> busy;
+    for (const ReplicaLinks& replica : m_replicas) {
+        const ReplicaLinks& site = siteOf(int(busy.size()));
+        busy.push_back(std::max({site.uplink.site.busyUntil(nowS), site.downlink.site.busyUntil(nowS),
+                                 replica.uplink.port.busyUntil(nowS), replica.downlink.port.busyUntil(nowS)}));
+    }
     if (m_server) {
         busy.back() = std::max(busy.back(), m_handling.busyUntil(nowS));
     }

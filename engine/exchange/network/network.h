@@ -8,6 +8,7 @@
 #include "engine/exchange/network/connection_pool.h"
 #include "engine/exchange/network/link_traffic.h"
 
+#include <algorithm>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -19,6 +20,14 @@
 
 namespace gossip {
 
+/// How long a message occupies one direction of the links at one of its ends [s].
+struct Occupancy {
+    double siteS = 0.0;  ///< The link that all workers of the site share.
+    double portS = 0.0;  ///< The replica's own, which only a fault limits; see ActiveInterventions::portMbps().
+
+    [[nodiscard]] double longerS() const { return std::max(siteS, portS); }
+};
+
 /// The timing and outcome of one transmission. Times are in seconds on the run's clock.
 struct Departure {
     bool lost = false;
@@ -26,7 +35,7 @@ struct Departure {
     double bytes = 0.0;       ///< What is left to transmit.
     double firstByteS = 0.0;  ///< The time at which the first byte can be at the receiver.
     double lastByteS = 0.0;   ///< The time at which the last byte is there, unless the receiver's downlink is busy.
-    double downlinkS = 0.0;   ///< How long the message occupies that downlink.
+    Occupancy downlink = {};
     /// The time at which to call Network::arrive(). It is as late as possible, because the downlink serves messages in
     /// that order, and one that trickles in must not hold up the others.
     double reachS = 0.0;
@@ -38,7 +47,7 @@ struct Departure {
 /// traffic counters.
 ///
 /// A message travels over the TcpConnection from its sender to its receiver, as soon as the SendWindow admits it. The
-/// connections of a replica share its uplink and its downlink, so a message also takes its turn on both, and arrives
+/// connections of a site share its uplink and its downlink, so a message also takes its turn on both, and arrives
 /// when all three are done with it. During a dropout, the connection holds its messages back. The caller passes in
 /// times in seconds of the run's clock, so both clocks share this class. Random draws are keyed by sender and message
 /// count, so a fault of strength 0 is exactly equivalent to no fault. Threading: thread-safe.
@@ -71,7 +80,8 @@ public:
     /// Returns how long the replica's uplink remains busy with messages already sent [s].
     [[nodiscard]] double uplinkBusyS(int replica, double nowS) const;
     /// Returns the number of the replica's messages that wait to be sent.
-    [[nodiscard]] int queuedCount(int replica, double nowS) const;
+    /// \param to  If this receiver is at the replica's site, the messages that wait for the uplink do not count.
+    [[nodiscard]] int queuedCount(int replica, double nowS, std::optional<int> to = {}) const;
     /// Returns the number of messages that have reached the server but which it has not handled by \p nowS.
     /// For display only; it does not affect the run.
     [[nodiscard]] int waitingAtServer(double nowS) const;
@@ -116,12 +126,12 @@ private:
                    double nowS) GOSSIP_REQUIRES(m_mutex);
     /// Returns, for each link in use, the traffic that the counters include although it has not crossed by \p nowS.
     [[nodiscard]] std::vector<ExchangeRow> uncrossedAt(double nowS) const GOSSIP_REQUIRES(m_mutex);
-    /// Returns how long \p bytes on \p link occupy the uplink or the downlink of \p replica [s].
-    [[nodiscard]] double accessS(int replica, const Link& link, double bytes) const GOSSIP_REQUIRES(m_mutex);
+    enum class End { sender, receiver };
+    /// Returns how long \p bytes on the \p path from \p from to \p to occupy the links at one \p end.
+    [[nodiscard]] Occupancy occupancyAt(End end, int from, int to, const Link& path, double bytes) const
+        GOSSIP_REQUIRES(m_mutex);
     double handleAtServer(double reachS, double receivedS) GOSSIP_REQUIRES(m_mutex);
     void addLocked(const ExchangeRow& more) GOSSIP_REQUIRES(m_mutex);
-    /// Replaces all counters by the \p rows of a checkpoint of version 3.
-    void recountVersion3(std::vector<ExchangeRow> rows) GOSSIP_REQUIRES(m_mutex);
     /// Returns the counters for the messages from \p from to \p to.
     ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const GOSSIP_REQUIRES(m_mutex);
@@ -138,6 +148,16 @@ private:
         void serialize(Archive& archive);
     };
 
+    /// The uplink or the downlink of a replica; see Occupancy.
+    struct Direction {
+        SerialResource site;  ///< Only that of the site's first replica is used.
+        SerialResource port;
+    };
+    struct Queued {
+        double untilS = 0.0;
+        bool staysAtSite = false;
+    };
+
     mutable Mutex m_mutex;
     std::shared_ptr<const ActiveInterventions> m_activeInterventions GOSSIP_GUARDED_BY(m_mutex);
     double m_serverS;  ///< The server's handling time per message.
@@ -150,12 +170,22 @@ private:
     struct ReplicaLinks {
         RandomStream random;        ///< Decides on dropped messages and jitter.
         RandomStream packetRandom;  ///< Decides on lost packets.
-        SerialResource uplink = {};
-        SerialResource downlink = {};
-        std::uint64_t bytes = 0;                ///< Bytes sent plus bytes received.
-        std::vector<double> queuedUntilS = {};  ///< One entry for each of its messages that has had to wait.
+        Direction uplink = {};
+        Direction downlink = {};
+        std::uint64_t bytes = 0;          ///< Bytes sent plus bytes received.
+        std::vector<Queued> queued = {};  ///< One entry for each of its messages that has had to wait.
         ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many replicas to count per pair.
     };
+    /// The time from the start of a message's turn to its end [s].
+    struct Turn {
+        double beginS;
+        double endS;
+    };
+    /// Reserves one \p direction of the links of \p replica from \p fromS, or as soon as they are free.
+    Turn takeTurn(Direction ReplicaLinks::*direction, int replica, const Occupancy& occupancy, double fromS)
+        GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] const ReplicaLinks& siteOf(int replica) const GOSSIP_REQUIRES(m_mutex);
+
     std::vector<ReplicaLinks> m_replicas GOSSIP_GUARDED_BY(m_mutex);
     ConnectionPool m_connections GOSSIP_GUARDED_BY(m_mutex);
     bool m_countsPairs = true;  ///< False if there are too many replicas to count the traffic of each pair.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/send_window.h"
 
-#include "engine/exchange/network/earlier_traffic.h"
 #include "engine/exchange/network/tcp_connection.h"
 
 #include <algorithm>
@@ -74,11 +73,7 @@ void SendWindow::serialize(Archive& archive)
         archive.bounded(entry.bytes, 0.0, kMaxMessageBytes);
         archive.bounded(entry.plannedArrivalS, 0.0, kMaxPlannedS);
         archive.bounded(entry.acknowledgedS, 0.0, kMaxPlannedS);
-        if (archive.predates(5)) {
-            entry.crossing = crossingOfEarlierMessage(entry.bytes, entry.plannedArrivalS);
-        } else {
-            archive(entry.crossing);
-        }
+        archive(entry.crossing);
     });
     archive.bounded(m_admittedS, 0.0, kMaxPlannedS);
 }

@@ -46,9 +46,8 @@ struct ProtocolInfo {
     ProtocolFamily family = ProtocolFamily::gossip;
     MixingModel mixing = MixingModel::unpredicted;
     bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.
-    /// Sends slices of the flat parameter array, or positions in it. The array's memory layout depends on the
-    /// processor, so all PCs of a run must then have the same one.
-    bool sendsFragments = false;
+    /// The workers share one model, of which they send slices or changes. They must therefore begin with equal models.
+    bool sharesOneModel = false;
     /// Why the protocol cannot run on several nodes (GOSSIP_TEXT). Empty if it can.
     std::string singleNodeReason = {};
 

@@ -22,7 +22,7 @@ struct Scenario;
 /// The values that are the same for all workers throughout a run.
 struct RunConstants {
     int workers = 1;                 ///< Including crashed ones and excluding the server.
-    std::size_t parameterCount = 0;  ///< The parameter array also contains padding, which is zero on every worker.
+    std::size_t parameterCount = 0;  ///< The length of the parameter array.
     std::size_t modelBytes = 0;      ///< Size of one model on the wire, without the header.
     NetworkSpec network = {};        ///< The modeled network without faults.
     bool isDistributed = false;      ///< True if messages also cross a real network, whose speed is unknown.
@@ -83,7 +83,7 @@ public:
 
     // --- The model ---
 
-    /// Returns the flat parameter array x, including padding.
+    /// Returns the flat parameter array x.
     [[nodiscard]] std::span<float> parameters() { return *m_parts.x; }
     /// Returns true after Protocol::beforeStep() and before Protocol::afterStep().
     [[nodiscard]] bool isStepping() const { return *m_parts.isStepping; }
@@ -118,6 +118,8 @@ public:
     /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check. Each call
     /// counts as an attempt to send in the run's diagnostics.
     [[nodiscard]] virtual bool linkIsFree(std::size_t receivers = 1) const = 0;
+    /// Like linkIsFree(), for one known receiver. A full uplink is not in the way if that is at the worker's own site.
+    [[nodiscard]] virtual bool linkIsFreeTo(int receiver) const = 0;
     /// Returns how long the uplink remains busy with messages already sent [s].
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
     /// Returns how many messages with values exist in this process, in transit or kept by any protocol.

@@ -105,8 +105,7 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
         const auto net,
         nn::Net::compile(
             {.layers = model.network.layers, .input = model.network.input, .batch = 1, .inferenceBatch = 1}));
-    FlatArray parameters(net->flatSize());
-    net->importPlain(std::exchange(model.network.parameters, {}), parameters);
+    FlatArray parameters(std::from_range, std::exchange(model.network.parameters, {}));
     const data::Standardization scaling = gatherScaling(model);
     // predict() turns such samples into the first layer's input itself, so the gatherer has nothing to crop.
     const PatchInput* patches = model.patches();

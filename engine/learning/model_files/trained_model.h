@@ -30,7 +30,7 @@ struct TrainedNetwork {
     ImageShape input;               ///< The shape of the first layer's input.
     /// The dimensions of each parameter tensor in PyTorch layout (nn::ParameterView::dims).
     std::vector<std::vector<int>> dims;
-    std::vector<float> parameters;  ///< The tensors without padding, concatenated in the order of `dims`.
+    std::vector<float> parameters;  ///< The tensors, concatenated in the order of `dims`.
 
     /// Returns true if the dimensions and the number of the parameters are those of \p expected.
     [[nodiscard]] bool hasParameters(const std::vector<nn::ParameterShape>& expected) const;

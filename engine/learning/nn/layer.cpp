@@ -3,20 +3,13 @@
 
 namespace gossip::nn {
 
-Tensor ParameterTable::add(const ParameterShape& shape, const Layout& layout)
+Tensor ParameterTable::add(const ParameterShape& shape)
 {
-    constexpr std::size_t kFloatsPerCacheLine = 16;
-    Parameter parameter;
-    parameter.layout = layout;
-    parameter.view = {.name = shape.name,
-                      .dims = shape.dims,
-                      .offset = m_floats,
-                      .storage = layout.get_size() / sizeof(float),
-                      .fanIn = shape.fanIn,
-                      .init = shape.init};
-    m_floats += (parameter.view.storage + kFloatsPerCacheLine - 1) / kFloatsPerCacheLine * kFloatsPerCacheLine;
-    m_all.push_back(parameter);
-    return {layout, {MemoryRegion::parameters, parameter.view.offset * sizeof(float)}, nullptr};
+    const ParameterView& view = m_all.emplace_back(shape.name, shape.dims, m_floats, shape.fanIn, shape.init);
+    m_floats += view.count();
+    return {plainLayout({shape.dims.begin(), shape.dims.end()}),
+            {MemoryRegion::parameters, view.offset * sizeof(float)},
+            nullptr};
 }
 
 }  // namespace gossip::nn

@@ -12,8 +12,7 @@ namespace gossip::nn {
 
 /// A layer during network compilation. It appends its steps to a program and keeps what backward() needs from
 /// forward().
-/// The calls come in this order: forward() and backward() for the training pass, then forward() for the inference pass,
-/// which uses the parameter layout that the training pass chose.
+/// The calls come in this order: forward() and backward() for the training pass, then forward() for the inference pass.
 /// A Tensor that a layer keeps as a member reserves its arena memory, so backward() resets it after its last use.
 /// As in oneDNN, `src` and `dst` are the input and the output, and `diffX` is the loss's gradient with respect to X.
 class Layer {
@@ -29,19 +28,18 @@ public:
     [[nodiscard]] virtual bool hasParameters() const { return false; }
 };
 
-/// Lays out the flat parameter array: each tensor begins at a multiple of 64 bytes.
+/// Lays out the parameter array: row-major tensors, one after the other.
 class ParameterTable {
 public:
     /// Reserves space for a parameter tensor.
-    /// \param layout  holds the values of \p shape but may have other dimensions; for example, a linear layer that
-    /// reads images uses [out][C][H][W].
     /// \return the tensor in the parameter array; gradientOf() gives the matching tensor in the gradient array
-    Tensor add(const ParameterShape& shape, const Layout& layout);
-    [[nodiscard]] const std::vector<Parameter>& all() const { return m_all; }
+    Tensor add(const ParameterShape& shape);
+
+    [[nodiscard]] const std::vector<ParameterView>& all() const { return m_all; }
     [[nodiscard]] std::size_t floats() const { return m_floats; }
 
 private:
-    std::vector<Parameter> m_all;
+    std::vector<ParameterView> m_all;
     std::size_t m_floats = 0;
 };
 

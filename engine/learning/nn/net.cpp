@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/nn/net.h"
 
-#include "engine/core/aligned.h"
-#include "engine/core/checksum.h"
 #include "engine/core/philox.h"
 #include "engine/learning/nn/layers/cross_entropy.h"
 #include "engine/learning/nn/layers/fused_convolution.h"
@@ -173,22 +171,6 @@ Program inferenceProgram(CompiledNet& impl, const Layers& layers)
     return builder.finish(logits.location);
 }
 
-void describeParameters(CompiledNet& impl, const ParameterTable& table)
-{
-    impl.flatSize = table.floats();
-    std::size_t end = 0;
-    for (const Parameter& parameter : table.all()) {
-        impl.gaps.push_back({end, parameter.view.offset - end});
-        end = parameter.view.offset + parameter.view.storage;
-        impl.parameterCount += parameter.view.count();
-        impl.views.push_back(parameter.view);
-        impl.layouts.push_back(parameter.layout);
-        impl.plainLayouts.push_back(plainLayout(dimsOf(parameter.layout)));
-    }
-    impl.gaps.push_back({end, impl.flatSize - end});
-    std::erase_if(impl.gaps, [](const PaddingRange& gap) { return gap.count == 0; });
-}
-
 Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShape>& shapes)
 {
     std::size_t activations = options.inputFloats();
@@ -204,20 +186,6 @@ Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShap
     return {};
 }
 
-/// Immediately executes a reorder between two buffers owned by the caller.
-void reorderNow(const dnnl::engine& engine, const Layout& from, const float* source, const Layout& to, float* target)
-{
-    const auto descriptor = reorder(engine, from, to);
-    dnnl::stream stream(engine);
-    // oneDNN takes sources as non-const void*, but only reads them.
-    const dnnl::memory src(from, engine, const_cast<float*>(source));
-    const dnnl::memory dst(to, engine, target);
-    const dnnl::memory scratchpad(descriptor.scratchpad_desc(), engine);
-    dnnl::reorder(descriptor)
-        .execute(stream, {{DNNL_ARG_FROM, src}, {DNNL_ARG_TO, dst}, {DNNL_ARG_SCRATCHPAD, scratchpad}});
-    stream.wait();
-}
-
 double drawInitialValue(const ParameterView& view, RandomStream& random)
 {
     switch (view.init) {
@@ -231,18 +199,6 @@ double drawInitialValue(const ParameterView& view, RandomStream& random)
         break;
     }
     return 0.0;
-}
-
-/// Draws in plain order, so that the values do not depend on the layouts chosen for this processor.
-std::vector<float> initialValues(const std::vector<ParameterView>& views, std::uint64_t seed)
-{
-    std::vector<float> plain;
-    RandomStream random(seed, RandomPurpose::init, 0);
-    for (const ParameterView& view : views) {
-        plain.reserve(plain.size() + view.count());
-        std::generate_n(std::back_inserter(plain), view.count(), [&] { return float(drawInitialValue(view, random)); });
-    }
-    return plain;
 }
 
 }  // namespace
@@ -267,8 +223,8 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         ParameterTable table;
         if (options.isPatchHead()) {
             const std::vector<ParameterShape>& tensors = shapes.front().parameters;
-            const Tensor weights = table.add(tensors[0], plainLayout({impl->classes, options.input.channels}));
-            const Tensor biases = table.add(tensors[1], plainLayout({impl->classes}));
+            const Tensor weights = table.add(tensors[0]);
+            const Tensor biases = table.add(tensors[1]);
             impl->training =
                 patchHeadProgram({impl->engine, Pass::training, impl->implementations}, options, weights, biases);
             impl->inference =
@@ -279,7 +235,8 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
             impl->training = trainingProgram(*impl, layers);
             impl->inference = inferenceProgram(*impl, layers);
         }
-        describeParameters(*impl, table);
+        impl->views = table.all();
+        impl->parameterCount = table.floats();
         return std::shared_ptr<const Net>(new Net(std::move(impl)));
     } catch (const std::exception& exception) {
         return error(GOSSIP_TEXT("The model could not be initialized on this PC. oneDNN reported \"%1\"."),
@@ -303,10 +260,6 @@ std::size_t Net::parameterCount() const
 {
     return m_impl->parameterCount;
 }
-std::size_t Net::flatSize() const
-{
-    return m_impl->flatSize;
-}
 std::size_t Net::slotBytes() const
 {
     const CompiledNet& data = *m_impl;
@@ -320,43 +273,13 @@ std::vector<std::string> Net::implementations() const
     return m_impl->implementations;
 }
 
-void Net::initialize(std::uint64_t seed, std::span<float> flat) const
+void Net::initialize(std::uint64_t seed, std::span<float> x) const
 {
-    importPlain(initialValues(parameters(), seed), flat);
-}
-
-void Net::importPlain(std::span<const float> plain, std::span<float> flat) const
-{
-    std::fill(flat.begin(), flat.end(), 0.0F);
-    for (std::size_t i = 0; i < m_impl->views.size(); ++i) {
-        reorderNow(m_impl->engine, m_impl->plainLayouts[i], plain.data(), m_impl->layouts[i],
-                   flat.data() + m_impl->views[i].offset);
-        plain = plain.subspan(m_impl->views[i].count());
+    RandomStream random(seed, RandomPurpose::init, 0);
+    for (const ParameterView& view : parameters()) {
+        std::ranges::generate(x.subspan(view.offset, view.count()),
+                              [&] { return float(drawInitialValue(view, random)); });
     }
-}
-
-void Net::exportPlain(std::span<const float> flat, std::span<float> plain) const
-{
-    for (std::size_t i = 0; i < m_impl->views.size(); ++i) {
-        reorderNow(m_impl->engine, m_impl->layouts[i], flat.data() + m_impl->views[i].offset, m_impl->plainLayouts[i],
-                   plain.data());
-        plain = plain.subspan(m_impl->views[i].count());
-    }
-}
-
-std::uint32_t Net::layoutChecksum() const
-{
-    FlatArray x(flatSize());
-    useOneThread();
-    std::vector<ParameterView> views = parameters();
-    for (ParameterView& view : views) {
-        view.init = Initialization::uniform;  // Zeros would look the same in every layout.
-    }
-    importPlain(initialValues(views, 1), x);
-    // Only the signs enter the checksum, so it does not depend on how the values were rounded.
-    std::string signs(x.size(), '0');
-    std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
-    return checksum(signs);
 }
 
 void useOneThread()

@@ -15,14 +15,12 @@
 
 namespace gossip::nn {
 
-/// Describes the position and shape of one parameter tensor in a worker's flat parameter array.
+/// Describes the position and shape of one parameter tensor in a worker's parameter array.
 struct ParameterView {
     std::string name;        ///< "layer0.weight", "layer0.bias"
     std::vector<int> dims;   ///< logical: linear [out][in], convolution [out][in][kh][kw], bias [out]
-    std::size_t offset = 0;  ///< Index of the first float in the flat array.
-    /// Floats occupied in the flat array. Can exceed count(), because blocked layouts pad with zeros.
-    std::size_t storage = 0;
-    int fanIn = 1;  ///< Fan-in of the layer, for both weights and bias.
+    std::size_t offset = 0;  ///< Index of the first float in the array.
+    int fanIn = 1;           ///< Fan-in of the layer, for both weights and bias.
     Initialization init = Initialization::uniform;
 
     [[nodiscard]] std::size_t count() const;  ///< product of dims
@@ -43,10 +41,10 @@ struct NetOptions {
     [[nodiscard]] std::size_t inputFloats() const { return isPatchHead() ? 0 : input.size(); }
 };
 
-/// A network compiled for fixed batch sizes: oneDNN primitives and the layout of the parameters, but no values.
+/// A network compiled for fixed batch sizes: its kernels and the shapes of the parameters, but no values.
 ///
-/// Within the flat array, weights use oneDNN's blocked layouts and biases are plain. Padding is zero and stays zero
-/// under any linear combination of arrays.
+/// A parameter array holds the row-major tensors of parameters() one after the other, without padding. This plain order
+/// is the same on every processor, and only a pass knows the blocked layouts of its kernels.
 /// Threading: immutable and shared by all slots. Every thread that calls compile() or uses an ExecutionSlot must call
 /// useOneThread() first.
 class Net {
@@ -58,22 +56,13 @@ public:
     [[nodiscard]] const NetOptions& options() const;
     [[nodiscard]] int classes() const;
     [[nodiscard]] const std::vector<ParameterView>& parameters() const;
-    [[nodiscard]] std::size_t parameterCount() const;  ///< learnable values, without padding
-    [[nodiscard]] std::size_t flatSize() const;        ///< floats of a flat array, padding included; a multiple of 16
+    [[nodiscard]] std::size_t parameterCount() const;
     /// Returns the memory that one ExecutionSlot needs for the inputs, activations and scratchpads of both passes.
     [[nodiscard]] std::size_t slotBytes() const;
 
-    /// Fills a flat array with the initial values that LayerSpec::init selects. They depend only on \p seed, so all
-    /// workers start out identical.
-    void initialize(std::uint64_t seed, std::span<float> flat) const;
-    /// Convert between the flat array and row-major tensors concatenated in parameters() order (parameterCount()
-    /// floats).
-    void importPlain(std::span<const float> plain, std::span<float> flat) const;
-    void exportPlain(std::span<const float> flat, std::span<float> plain) const;
-    /// Returns a checksum of the flat array's layout, which depends on the processor and on oneDNN. Two networks can
-    /// exchange flat arrays only if their checksums match. Takes as long as initialize() and can be called on any
-    /// thread.
-    [[nodiscard]] std::uint32_t layoutChecksum() const;
+    /// Fills a parameter array with the initial values that LayerSpec::init selects. They depend only on \p seed, so
+    /// all workers start out identical.
+    void initialize(std::uint64_t seed, std::span<float> x) const;
 
     /// For tests: lists the implementation of every pass of each convolution and linear layer, e.g. "layer0 forward:
     /// jit:avx2". The engine's custom kernels are reported as "own", "own, Winograd" or "own, sparse".
@@ -111,8 +100,7 @@ public:
                     const data::Standardization& scaling);
 
     /// Runs the forward and backward pass over trainingInput().
-    /// \param parameters, gradient  flat arrays of flatSize() floats, aligned to 64 bytes. The gradient is overwritten,
-    /// and its padding is set to 0.
+    /// \param parameters, gradient  arrays of parameterCount() floats. The gradient is overwritten.
     /// \param labels  the class of each sample in the batch
     /// \return mean cross-entropy of the batch in nats
     float gradient(std::span<const float> parameters, std::span<float> gradient, std::span<const std::uint16_t> labels,

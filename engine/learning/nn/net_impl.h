@@ -5,23 +5,13 @@
 
 namespace gossip::nn {
 
-/// A range of the flat array that belongs to no tensor. It is zero in every gradient.
-struct PaddingRange {
-    std::size_t offset = 0;
-    std::size_t count = 0;
-};
-
 /// The immutable result of Net::compile().
 struct CompiledNet {
     NetOptions options;
     int classes = 0;
     dnnl::engine engine{dnnl::engine::kind::cpu, 0};
     std::vector<ParameterView> views;
-    std::vector<Layout> layouts;       ///< Layouts of the parameter tensors.
-    std::vector<Layout> plainLayouts;  ///< row-major, with the same logical dimensions as in `layouts`
     std::size_t parameterCount = 0;
-    std::size_t flatSize = 0;
-    std::vector<PaddingRange> gaps;
     Program training;
     Program inference;
     std::vector<std::string> implementations;

@@ -80,9 +80,6 @@ float ExecutionSlot::gradient(std::span<const float> parameters, std::span<float
     frame.labels = labels;
     frame.dropout = dropout;
     m_impl->training.run(frame, m_impl->stream);
-    for (const PaddingRange& gap : m_impl->data.gaps) {
-        std::fill_n(gradient.data() + gap.offset, gap.count, 0.0F);
-    }
     return float(frame.loss);
 }
 

@@ -14,10 +14,6 @@ using Type = dnnl::memory::data_type;
 
 #if DNNL_VERSION_MAJOR >= 3
 
-/// True if an inner product reads plain 4-D images ten times slower than the same values as flat vectors. The name of
-/// the implementation does not reveal this.
-inline constexpr bool kPrefersVectors = true;
-
 inline Dims dimsOf(const Layout& layout)
 {
     return layout.get_dims();
@@ -44,8 +40,6 @@ typename Primitive::primitive_desc describeBackward(const dnnl::engine& engine, 
 }
 
 #else
-
-inline constexpr bool kPrefersVectors = false;
 
 inline Dims dimsOf(const Layout& layout)
 {

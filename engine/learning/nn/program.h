@@ -79,12 +79,6 @@ struct Program {
     MemoryLocation output;  ///< Location of the logits, in plain layout.
 };
 
-/// A parameter tensor: its public description and its oneDNN layout.
-struct Parameter {
-    ParameterView view;
-    Layout layout;
-};
-
 /// Assigns offsets in the arena at build time. A released range can be reused by later steps, because steps run in the
 /// order in which they are built.
 class ArenaPlan {

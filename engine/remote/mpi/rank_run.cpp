@@ -53,8 +53,7 @@ Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const 
     // Every rank prepares the same share, so that their fingerprints can be compared.
     const NodeShare firstWorker{.workers = {0}};
     GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(plan.scenario, dataset, 1, firstWorker));
-    plan.identity = plan.manifest.scenario + setup.fingerprint.str() +
-                    std::to_string(remote::ModelCodec(setup.effective, setup.net).layout());
+    plan.identity = plan.manifest.scenario + setup.fingerprint.str();
     return plan;
 }
 
@@ -77,7 +76,7 @@ Result<void> checkRanksMatch(RankLink& link, const RankPlan& plan)
     const std::vector<std::string> all = link.allGather(plan.identity);
     const auto other = std::ranges::find_if(all, [&all](const std::string& each) { return each != all.front(); });
     if (other != all.end()) {
-        return error(GOSSIP_TEXT("%1 and %2 differ in their settings, data or type of processor."),
+        return error(GOSSIP_TEXT("%1 and %2 differ in their settings or data."),
                      {remote::rankName(0), remote::rankName(int(other - all.begin()))});
     }
     return {};

@@ -150,9 +150,8 @@ Result<Scenario> distributeOverNodes(const Scenario& scenario, const NodeStatus&
 /// Returns the proposal of a run, upon which the nodes load their data.
 Result<NodeNetwork::CommandLogPtr> makeRunProposal(const Scenario& distributed, const DatasetPtr& dataset)
 {
-    GOSSIP_TRY_ASSIGN(const RunSetup layout, layOutRun(distributed, distributed.nodes.hosts.front().first, dataset));
+    GOSSIP_TRY(layOutRun(distributed, distributed.nodes.hosts.front().first, dataset));
     RunManifest manifest{.scenario = toJson(distributed)};
-    manifest.data.layout = ModelCodec(layout.effective, layout.net).layout();
     if (dataset && dataset->backbone) {
         manifest.data.pixelStatistics = data::computeStandardization(dataset->train, dataset->shape);
     }
@@ -327,11 +326,6 @@ Result<void> LabRunService::prepare()
     const Result<RunSetup> layout = layOutRun(scenario, name, m_dataset);
     if (!layout) {
         return errorOfNode(name, layout.error());
-    }
-    if (ModelCodec(layout->effective, layout->net).layout() != m_log->manifest.data.layout) {
-        return error(GOSSIP_TEXT("The processor of %1 lays the model out differently from the leader’s, and this "
-                                 "protocol or int8 sends it in parts. Choose GoSGD without int8."),
-                     {name});
     }
     m_estimatedBytes = datasetBytes(m_dataset) + estimateRunBytes(scenario, *layout, name, m_options.threads);
     return checkMemory(m_estimatedBytes);

@@ -125,7 +125,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     constexpr double kPerPrediction = 16.0;
     constexpr double kForExport = 7.0;  // Copies of the backbone while the ONNX file is written and read again.
     const double otherNodes = double(scenario.nodes.hosts.size()) - 1.0;
-    const double modelBytes = sizeof(float) * double(layout.work->flatSize());
+    const double modelBytes = sizeof(float) * double(layout.work->parameterCount());
     const std::vector<int> replicas = replicasOfNode(scenario, nodeName);
     // A model may be on its way to every other node, whereas only `inboxModels` large ones may arrive at once.
     double copies = kForResults + kPerLink * (otherNodes + std::min(otherNodes, 1.0 * scenario.nodes.inboxModels));

@@ -15,7 +15,7 @@ struct AttachedRun {
     RunEngine& engine;
     /// The cast is safe, because the distributed clock is the live clock in several processes.
     LiveScheduler& scheduler = static_cast<LiveScheduler&>(engine.scheduler());
-    ModelCodec codec{engine.setup().effective, engine.setup().net};
+    ModelCodec codec{engine.setup().effective, engine.setup().work->parameterCount()};
 
     [[nodiscard]] WorkerGroup& group() const { return scheduler.group(); }
     [[nodiscard]] bool isEnding() const { return scheduler.endReason() != EndReason::none; }

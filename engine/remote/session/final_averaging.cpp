@@ -29,7 +29,7 @@ void FinalAveraging::setOwnContribution(const Contribution& contribution, const 
 {
     if (hasModelToGive(contribution) && allFinite(model)) {
         m_own = contribution;
-        m_ownModel = m_codec.encodeModel(model);
+        m_ownModel = m_codec.encodeValues(model);
     }
     // Every node begins a total, since any may become the collector. Without a usable model, m_own is still empty, and
     // this only marks the node as received.
@@ -130,7 +130,7 @@ void FinalAveraging::collect(const std::vector<Peer>& peers, bool isOverdue)
         return isStillAveraging(peer) && !hasRank(m_status.received, peer.rank);
     };
     if (isOverdue || std::ranges::none_of(peers, isAwaited)) {
-        finish(m_collectedRanks, m_mean.empty() ? nullptr : m_codec.encodeModel(m_mean));
+        finish(m_collectedRanks, m_mean.empty() ? nullptr : m_codec.encodeValues(m_mean));
     }
 }
 

@@ -18,36 +18,19 @@ int countReplicasOf(const Scenario& scenario)
     return hasServer ? scenario.workers.count + 1 : scenario.workers.count;
 }
 
-/// A workload without a network has a plain vector of parameters.
-std::size_t countParametersOf(const nn::Net* net, const Scenario& scenario)
-{
-    return net != nullptr ? net->parameterCount() : std::size_t(scenario.dimension);
-}
-
 }  // namespace
 
-ModelCodec::ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> net)
-    : m_net(std::move(net)),
-      m_flatSize(m_net ? m_net->flatSize() : std::size_t(scenario.dimension)),
-      m_parameters(countParametersOf(m_net.get(), scenario)),
+ModelCodec::ModelCodec(const Scenario& scenario, std::size_t parameterCount)
+    : m_parameterCount(parameterCount),
       m_replicas(countReplicasOf(scenario)),
       m_headerTypes(headerTypesOf(scenario.protocol)),
       m_seed(scenario.seed),
-      m_compression(scenario.network.compression),
-      m_usesMemoryLayout(findProtocol(scenario.protocol.id)->sendsFragments || m_compression == Compression::int8)
+      m_compression(scenario.network.compression)
 {}
-
-std::uint32_t ModelCodec::layout() const
-{
-    if (!m_usesMemoryLayout || !m_net) {
-        return 0;
-    }
-    return m_net->layoutChecksum();
-}
 
 std::size_t ModelCodec::maxBodyBytes() const
 {
-    return sizeof(float) * std::max(m_flatSize, kSketchSize);
+    return sizeof(float) * std::max(m_parameterCount, kSketchSize);
 }
 
 MessageBody ModelCodec::encodeValues(std::span<const float> values, Compression compression) const
@@ -55,39 +38,6 @@ MessageBody ModelCodec::encodeValues(std::span<const float> values, Compression 
     const std::shared_ptr<std::string> bytes = m_buffers.acquire();
     pack(values, compression, *bytes);
     return bytes;
-}
-
-MessageBody ModelCodec::encodeModel(std::span<const float> x, Compression compression) const
-{
-    if (!m_net) {
-        return encodeValues(x, compression);
-    }
-    const std::shared_ptr<std::string> bytes = m_buffers.acquire();
-    bytes->resize(sizeof(float) * m_parameters);
-    const std::span values(reinterpret_cast<float*>(bytes->data()), m_parameters);
-    nn::useOneThread();
-    m_net->exportPlain(x, values);
-    if (compression == Compression::none) {
-        return bytes;
-    }
-    return encodeValues(values, compression);
-}
-
-void ModelCodec::decodePlain(std::string_view bytes, Compression compression, std::span<float> x) const
-{
-    if (!m_net) {
-        unpack(bytes, compression, x);
-        return;
-    }
-    const auto* values = reinterpret_cast<const float*>(bytes.data());
-    FlatArray unpacked;
-    if (compression != Compression::none) {
-        unpacked.resize(m_parameters);
-        unpack(bytes, compression, unpacked);
-        values = unpacked.data();
-    }
-    nn::useOneThread();
-    m_net->importPlain({values, m_parameters}, x);
 }
 
 /// Saves or loads the fields of a RoutedMessage that its receiver needs.
@@ -114,13 +64,7 @@ std::string ModelCodec::encodeHeader(const RoutedMessage& message) const
 
 MessageBody ModelCodec::encodeBody(const RoutedMessage& message) const
 {
-    if (!message.parameters) {
-        return message.code;
-    }
-    if (m_usesMemoryLayout) {
-        return encodeValues(message.values(), m_compression);
-    }
-    return encodeModel(message.values(), m_compression);
+    return message.parameters ? encodeValues(message.values(), m_compression) : message.code;
 }
 
 std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, const MessageBody& body,
@@ -129,9 +73,6 @@ std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, 
     RoutedMessage message;
     Archive archive = Archive::forLoading(header);
     serializeHeader(archive, message);
-    if (!m_usesMemoryLayout && message.count != 0) {
-        message.count = m_flatSize;  // The sender's array may be padded differently.
-    }
     if (!archive.end() || !fitsParameterArray(message) || message.weight.value() > m_replicas ||
         !isBodyOf(message, body)) {
         return std::nullopt;
@@ -140,14 +81,9 @@ std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, 
         // The protocol validates the code. A copy does not keep the transport's large buffer in use.
         message.code = std::make_shared<const std::string>(*body);
     }
-    if (valuesOnWire(message) > 0) {
+    if (message.count > 0) {
         message.parameters = arrays.acquire();
-        const auto carried = message.rawValues().first(message.count);
-        if (m_usesMemoryLayout) {
-            unpack(*body, m_compression, carried);
-        } else {
-            decodePlain(*body, m_compression, carried);
-        }
+        unpack(*body, m_compression, message.rawValues().first(message.count));
     }
     return message;
 }
@@ -155,45 +91,35 @@ std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, 
 /// Returns true if the values of \p message lie within the parameter array. A model must fill it.
 bool ModelCodec::fitsParameterArray(const RoutedMessage& message) const
 {
-    if (message.content == MessageContent::model && message.count != m_flatSize) {
+    if (message.content == MessageContent::model && message.count != m_parameterCount) {
         return false;
     }
-    return message.count <= m_flatSize && message.offset <= m_flatSize - message.count;
-}
-
-/// Plain tensors are sent without the padding of the parameter array.
-std::size_t ModelCodec::valuesOnWire(const RoutedMessage& message) const
-{
-    const bool isPlain = !m_usesMemoryLayout && message.count == m_flatSize;
-    return isPlain ? m_parameters : message.count;
+    return message.count <= m_parameterCount && message.offset <= m_parameterCount - message.count;
 }
 
 /// Returns true if \p body has the size that the header of \p message calls for.
 bool ModelCodec::isBodyOf(const RoutedMessage& message, const MessageBody& body) const
 {
-    const std::size_t values = valuesOnWire(message);
     if (message.content == MessageContent::encoded) {
-        return values == 0 && body && body->size() <= maxBodyBytes();
+        return message.count == 0 && body && body->size() <= maxBodyBytes();
     }
     const std::size_t bodyBytes = body ? body->size() : 0;
-    return bodyBytes == wireBytes(values, m_compression);
+    return bodyBytes == wireBytes(message.count, m_compression);
 }
 
 std::optional<FlatArray> ModelCodec::decodeModel(const MessageBody& body) const
 {
-    if (!body || body->size() != sizeof(float) * m_parameters) {
+    if (!body || body->size() != sizeof(float) * m_parameterCount) {
         return std::nullopt;
     }
-    FlatArray x(m_flatSize);
-    decodePlain(*body, Compression::none, x);
+    FlatArray x(m_parameterCount);
+    unpack(*body, Compression::none, x);
     return x;
 }
 
-FlatArray ModelCodec::sketch(std::span<const float> x) const
+FlatArray ModelCodec::sketch(std::span<const float> values) const
 {
     constexpr std::size_t kSignsPerDraw = 32;
-    FlatArray values(m_parameters);
-    unpack(*encodeModel(x), Compression::none, values);
     FlatArray sums(kSketchSize, 0.0F);
     // Each block of kSketchSize values is rotated at random, and each value is added with a random sign. All processes
     // draw the same numbers, from a stream that belongs to no replica.

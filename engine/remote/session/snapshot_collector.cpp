@@ -28,7 +28,7 @@ std::map<int, MessageBody> SnapshotCollector::models() const
     for (int replica = 0; replica <= lastReplica; ++replica) {
         if (m_group.isLocal(replica)) {
             m_group.copyScoredModel(replica, x);
-            all[replica] = m_codec.encodeModel(x);
+            all[replica] = m_codec.encodeValues(x);
         }
     }
     return all;

@@ -94,7 +94,7 @@ static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPha
 static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
 static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
 // Only a study sets `samples` and `scaling`, and its manifests are never sent.
-static void serialize(Archive& a, DatasetProfile& v) { a(v.layout, v.pixelStatistics.mean,
+static void serialize(Archive& a, DatasetProfile& v) { a(v.pixelStatistics.mean,
     v.pixelStatistics.deviation, v.pixelStatistics.leastContrast); }
 static void serialize(Archive& a, RunManifest& v) { a(v.scenario, v.data, v.initialNodes); }
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.study, v.reachable, v.hasStart,

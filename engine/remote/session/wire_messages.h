@@ -57,7 +57,6 @@ struct LeaderHeartbeat {
 
 /// What must be equal on all nodes of a run.
 struct DatasetProfile {
-    std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
     std::uint64_t samples = 0;           ///< The number of training samples, or 0 if every node has all of them.
     data::Standardization scaling = {};  ///< It may be empty if every node has all samples.
     data::Standardization pixelStatistics = {};  ///< Only with a backbone; see PatchInput.

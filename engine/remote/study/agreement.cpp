@@ -383,7 +383,6 @@ Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, cons
     } else if (offer.recipe == StudyRecipe::neuralTable) {
         scenario.model.id = "mlp";
     }
-    // Unlike int8, this does not depend on how a PC's processor lays the model out.
     scenario.network.compression = Compression::bf16;
     return checkScenario(studyScenario(scenario));
 }

@@ -150,6 +150,28 @@ Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
     return {};
 }
 
+/// Returns the model for which ModelChoice::kDefault stands in \p folder, or else \p model itself.
+ModelChoice resolvedChoice(const std::string& folder, ModelChoice model)
+{
+    if (model.worker != ModelChoice::kDefault) {
+        return model;
+    }
+    const auto file = readSummaryFile(folder);
+    constexpr std::array kChoices{ModelChoice::kOutput, ModelChoice::kBest, ModelChoice::kBeforeLoss};
+    return {kChoices.at(std::size_t(file ? file->summary.defaultModel : KeptModel::mean))};
+}
+
+/// Tells a user who has not asked for \p model that it is not the final one.
+LocalizedText whyEarlierModel(const std::string& folder, ModelChoice model)
+{
+    if (model.worker == ModelChoice::kBest) {
+        return {GOSSIP_TEXT("This is an earlier model, which did better on the validation data than the final one."),
+                {}};
+    }
+    return {GOSSIP_TEXT("This is the model from before the failure. %1"),
+            {describeLoss(*readSummaryFile(folder)->summary.beforeLoss)}};
+}
+
 /// Returns the warnings about the output model of the run in \p folder.
 ExportNotes outputModelWarnings(const std::string& folder)
 {
@@ -170,9 +192,10 @@ ExportNotes outputModelWarnings(const std::string& folder)
 }
 
 /// Converts one of the models that the run has saved to the format of \p path.
-Result<ExportNotes> exportSavedModel(const std::string& folder, const std::string& path, ModelChoice model,
+Result<ExportNotes> exportSavedModel(const std::string& folder, const std::string& path, ModelChoice wanted,
                                      const ModelExportOptions& options)
 {
+    const ModelChoice model = resolvedChoice(folder, wanted);
     GOSSIP_TRY(checkModelChoice(folder, model));
     const bool isLocalModel = model.worker >= 0;
     const std::string source = modelFileIn(folder, model);
@@ -188,10 +211,12 @@ Result<ExportNotes> exportSavedModel(const std::string& folder, const std::strin
                      {folder});
     }
     GOSSIP_TRY(ModelFile::convert(source, path, options.onnx, options.site));
-    if (isLocalModel || model.worker == ModelChoice::kBeforeLoss) {
-        return ExportNotes();
+    ExportNotes notes =
+        isLocalModel || model.worker == ModelChoice::kBeforeLoss ? ExportNotes() : outputModelWarnings(folder);
+    if (wanted.worker == ModelChoice::kDefault && model.worker != ModelChoice::kOutput) {
+        notes.push_back(whyEarlierModel(folder, model));
     }
-    return outputModelWarnings(folder);
+    return notes;
 }
 
 }  // namespace
@@ -216,6 +241,7 @@ bool isModelFormat(const std::string& path)
 
 std::string modelFileIn(const std::string& folder, ModelChoice model)
 {
+    model = resolvedChoice(folder, model);
     const auto existing = [&folder](const std::string& name) {
         const std::filesystem::path path = std::filesystem::path(folder) / name;
         std::error_code unreadable;

@@ -42,7 +42,8 @@ struct ModelExportOptions {
 /// \param model  For model formats: one of the models that the run saved at its end.
 /// \return Notes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
-                                                ModelChoice model = {}, const StudyExportOptions& study = {},
+                                                ModelChoice model = {ModelChoice::kDefault},
+                                                const StudyExportOptions& study = {},
                                                 const ModelExportOptions& options = {});
 
 /// Returns true if the extension of \p path is that of a model format.

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 namespace gossip {
@@ -56,15 +57,16 @@ void EventCalendar::addTimeLimit(double atS)
                   .kind = std::uint32_t(EventType::timeLimit)});
 }
 
-void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now)
+void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun)
 {
     if (begun.empty()) {
         return;
     }
     const std::shared_ptr<const ActiveInterventions> active = m_group.activeInterventions();
     for (const std::uint64_t id : begun) {
-        if (const std::optional<double> forS = lastingS(active->find(id)->intervention)) {
-            m_queue.push({.time = now + toTicks(*forS),
+        const InterventionInstance& instance = *active->find(id);
+        if (const std::optional<double> forS = instance.lastingS()) {
+            m_queue.push({.time = toTicks(instance.intervention.atS) + toTicks(*forS),
                           .order = kFirstExpiryOrder + id,
                           .kind = std::uint32_t(EventType::expiry),
                           .detail = id});
@@ -77,7 +79,7 @@ void EventCalendar::followChange(Network& network, const ActiveInterventions& be
     postponeTransfers(network, before, nowS);
     replanTransfers(network, before, nowS);
     if (!m_group.activeInterventions()->hasSameRandomFaults(before)) {
-        planRandomFault(nowS);
+        planRandomFaults(nowS);
     }
 }
 
@@ -174,27 +176,40 @@ double EventCalendar::bytesLeft(const SimEvent& entry, const ActiveInterventions
     return std::ceil(share * departure.bytes);
 }
 
-void EventCalendar::addTimeline(const std::vector<Intervention>& interventions)
+void EventCalendar::addTimeline(const std::vector<Intervention>& interventions, double nowS)
 {
     for (const Intervention& intervention : interventions) {
         addTimelineEntry(toTicks(intervention.atS), intervention);
     }
-    planRandomFault(0.0);
+    planRandomFaults(nowS);
 }
 
-/// Puts the first random fault after \p afterS on the timeline, in place of the one that is there.
-void EventCalendar::planRandomFault(double afterS)
+void EventCalendar::resumeAt(const ResumePoint& point)
 {
-    const auto planned = std::ranges::find_if(m_timeline, [](const auto& timed) { return timed.second.isRandom; });
-    if (planned != m_timeline.end()) {
-        bool isFound = false;  // The timeline's events of one instant are all alike.
-        m_queue.remove([&](const SimEvent& entry) {
-            return eventTypeOf(entry) == EventType::timeline && entry.time == planned->first &&
-                   !std::exchange(isFound, true);
-        });
-        m_timeline.erase(planned);
+    addTimeline(point.timeline, point.nowS);
+    for (const InterventionInstance& instance : m_group.activeInterventions()->active()) {
+        scheduleExpiries({instance.id});
     }
-    if (const std::optional<Intervention> next = m_group.nextRandomFault(afterS)) {
+}
+
+/// Replaces the random faults on the timeline by the rest of those that are under way at \p nowS, and by the next one.
+void EventCalendar::planRandomFaults(double nowS)
+{
+    m_queue.remove([](const SimEvent& entry) { return eventTypeOf(entry) == EventType::timeline; });
+    for (const auto& [time, intervention] : std::exchange(m_timeline, {})) {
+        if (!intervention.isRandom) {
+            addTimelineEntry(time, intervention);
+        }
+    }
+    for (const Intervention& rest : m_group.randomFaults().underWayAt(nowS)) {
+        addTimelineEntry(toTicks(nowS), rest);
+    }
+    planNextRandomFault(nowS);
+}
+
+void EventCalendar::planNextRandomFault(double afterS)
+{
+    if (const std::optional<Intervention> next = m_group.randomFaults().firstAfter(afterS)) {
         addTimelineEntry(toTicks(next->atS), *next);
     }
 }
@@ -202,8 +217,8 @@ void EventCalendar::planRandomFault(double afterS)
 Intervention EventCalendar::takeTimelineIntervention()
 {
     Intervention due = std::move(m_timeline.extract(m_timeline.begin()).mapped());
-    if (due.isRandom) {
-        planRandomFault(due.atS);
+    if (due.isRandom && std::ranges::none_of(m_timeline | std::views::values, &Intervention::isRandom)) {
+        planNextRandomFault(due.atS);
     }
     return due;
 }
@@ -307,9 +322,7 @@ void EventCalendar::serialize(Archive& archive)
     std::vector<std::pair<Ticks, Intervention>> timeline(m_timeline.begin(), m_timeline.end());
     const int replicas = m_group.workers() + (m_group.server() ? 1 : 0);
 
-    // Loading checks the name of the section, so it keeps this class's former name for the sake of existing
-    // checkpoints.
-    archive.section("agenda");
+    archive.section("calendar");
     archive.bounded(m_order, 0, kMaxStoredOrder);
     archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, replicas); });
     archive.section("timeline");

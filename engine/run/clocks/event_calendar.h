@@ -69,9 +69,11 @@ public:
     void addTimeLimit(double atS);
     /// Schedules the start of each of the scenario's faults. Those that have not started yet are the timeline,
     /// which also holds the next random fault.
-    void addTimeline(const std::vector<Intervention>& interventions);
+    void addTimeline(const std::vector<Intervention>& interventions, double nowS = 0.0);
+    /// Schedules the starts and the ends of the faults. It must follow WorkerGroup::resumeAt().
+    void resumeAt(const ResumePoint& point);
     /// Schedules the expiry of those faults in \p begun that have a duration.
-    void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
+    void scheduleExpiries(const std::vector<std::uint64_t>& begun);
 
     /// Adapts the transfers and the next random fault to a change of the faults.
     /// \param before  The faults under which they were planned.
@@ -130,7 +132,8 @@ private:
         return type == EventType::downlink || type == EventType::arrival || type == EventType::resend;
     }
     std::vector<SimEvent> takeTransfers(const std::function<bool(const SimEvent&)>& isWanted);
-    void planRandomFault(double afterS);
+    void planRandomFaults(double nowS);
+    void planNextRandomFault(double afterS);
     void postponeTransfers(Network& network, const ActiveInterventions& before, double nowS);
     void replanTransfers(Network& network, const ActiveInterventions& before, double nowS);
     [[nodiscard]] double bytesLeft(const SimEvent& entry, const ActiveInterventions& interventions, double nowS) const;
@@ -171,7 +174,7 @@ void apply(const PostedInterventionCommand& command, WorkerGroup& group, double 
     const std::shared_ptr<const ActiveInterventions> before = group.activeInterventions();
     const ActiveInterventions::Change change = group.lifecycle().apply(command.action, nowS, outbox);
     withCalendar([&](EventCalendar& calendar) {
-        calendar.scheduleExpiries(change.begun, toTicks(nowS));
+        calendar.scheduleExpiries(change.begun);
         calendar.followChange(group.network(), *before, nowS);
     });
 }

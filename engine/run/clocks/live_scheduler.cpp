@@ -29,6 +29,10 @@ LiveScheduler::LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::
     if (options.saved) {
         const Lock lock(m_mutex);
         LiveScheduler::serialize(*options.saved);
+    } else if (options.resumePoint) {
+        m_clock.catchUp(options.resumePoint->nowS);
+        m_group.resumeAt(*options.resumePoint);
+        m_calendar.resumeAt(*options.resumePoint);
     } else {
         m_calendar.addTimeline(setup.scenario.interventions);
     }

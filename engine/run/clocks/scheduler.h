@@ -25,6 +25,7 @@ struct SchedulerOptions {
     bool waitWhenStalled = false;  ///< Keeps a stalled run open, because a user may still revive workers.
     /// State written by Scheduler::serialize() to resume from; used only during construction.
     Archive* saved = nullptr;
+    const ResumePoint* resumePoint = nullptr;  ///< The same, for a run whose protocol begins afresh.
 };
 
 /// Drives a worker group on one clock: decides when workers step, when messages arrive and when faults take effect.

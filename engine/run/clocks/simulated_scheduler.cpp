@@ -34,17 +34,22 @@ SimulatedScheduler::SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<
         SimulatedScheduler::serialize(*options.saved);
         // Neither the end nor a stall is saved, and the checkpoint may have been taken at either.
         m_mayHaveEnded = true;
+    } else if (options.resumePoint) {
+        m_now = toTicks(options.resumePoint->nowS);
+        m_group.resumeAt(*options.resumePoint);
+        m_calendar.resumeAt(*options.resumePoint);
+        m_mayHaveEnded = true;
     } else {
         m_calendar.addTimeline(setup.scenario.interventions);
     }
     for (WorkerSchedule& entry : m_schedules) {
+        entry.slowFactor = m_group.slowFactor(entry.ticket.worker);
         drawJitter(entry);
     }
     if (m_hasTimeLimit) {
         m_calendar.addTimeLimit(setup.scenario.stop.seconds);
     }
     m_calendar.setNow(m_now);
-    updateSlowFactors();
 }
 
 // --- Events ---
@@ -223,10 +228,16 @@ void SimulatedScheduler::startStep(int worker)
     entry.phase = WorkerPhase::stepping;
     entry.ticket.incarnation = ticket->incarnation;
     m_pool.add(*ticket);
-    ++entry.stepNumber;
-    const Ticks duration = std::max<Ticks>(1, toTicks(m_stepS * entry.slowFactor * entry.jitterFactor));
-    m_calendar.add(m_now.load() + duration, EventType::stepEnd, std::uint32_t(worker), entry.stepNumber);
+    planStepEnd(entry, m_stepS * entry.slowFactor * entry.jitterFactor);
     drawJitter(entry);
+}
+
+/// Lets the step in progress end after \p leftS. An end that was planned for it earlier no longer matches.
+void SimulatedScheduler::planStepEnd(WorkerSchedule& entry, double leftS)
+{
+    ++entry.stepNumber;
+    entry.stepEnd = m_now.load() + std::max<Ticks>(1, toTicks(leftS));
+    m_calendar.add(entry.stepEnd, EventType::stepEnd, std::uint32_t(entry.ticket.worker), entry.stepNumber);
 }
 
 /// Ends a step whose duration has passed.
@@ -323,11 +334,16 @@ void SimulatedScheduler::scheduleAll()
     }
 }
 
-/// Must be called after every change of the active faults.
+/// The rest of a step in progress takes the new speed too. A busy spell would otherwise last as long as the step that
+/// happens to begin in it.
 void SimulatedScheduler::updateSlowFactors()
 {
-    for (int worker = 0; worker < m_group.workers(); ++worker) {
-        m_schedules[std::size_t(worker)].slowFactor = m_group.slowFactor(worker);
+    for (WorkerSchedule& entry : m_schedules) {
+        const double before = std::exchange(entry.slowFactor, m_group.slowFactor(entry.ticket.worker));
+        const Ticks left = entry.stepEnd - m_now.load();
+        if (entry.slowFactor != before && entry.phase == WorkerPhase::stepping && left > 0) {
+            planStepEnd(entry, toSeconds(left) * entry.slowFactor / before);
+        }
     }
 }
 
@@ -531,6 +547,7 @@ void SimulatedScheduler::serializeStep(Archive& archive, WorkerSchedule& entry)
 {
     archive.enumeration(entry.phase, WorkerPhase::stepping);
     archive(entry.stepNumber, entry.ticket.incarnation);
+    archive.bounded(entry.stepEnd, 0, EventCalendar::kNever);
     const bool isStepping = entry.phase == WorkerPhase::stepping;
     float loss = 0.0F;
     if (isStepping && !archive.isLoading()) {

@@ -60,6 +60,7 @@ private:
         WorkerPhase phase = WorkerPhase::idle;
         /// Identifies the latest step, so that the end event of a dropped step is ignored.
         std::uint32_t stepNumber = 0;
+        Ticks stepEnd = 0;
         StepTicket ticket = {};
         double slowFactor = 1.0;  ///< Cached WorkerGroup::slowFactor().
         RandomStream jitter;
@@ -79,6 +80,7 @@ private:
     bool mayAdvanceTime(Ticks next, Ticks until);
     void handleEvent(const SimEvent& entry);
     void startStep(int worker);
+    void planStepEnd(WorkerSchedule& entry, double leftS);
     void endStep(int worker);
     void dropStep(int worker);
     void finishStep(int worker, float loss);

@@ -29,7 +29,7 @@ bool BestModel::isPast() const
     return kept && kept->score > m_latestScore;
 }
 
-void BestModel::serialize(Archive& archive, std::size_t flatSize, bool usesValidation)
+void BestModel::serialize(Archive& archive, std::size_t parameterCount, bool usesValidation)
 {
     archive.bounded(m_latestScore, 0.0, 1.0);
     std::optional<Scored> kept;
@@ -39,7 +39,7 @@ void BestModel::serialize(Archive& archive, std::size_t flatSize, bool usesValid
     archive.optional(kept, [&](Scored& model) {
         archive.require(usesValidation);
         if (archive.isLoading()) {
-            model.parameters = FlatArray(flatSize);
+            model.parameters = FlatArray(parameterCount);
         }
         archive.bounded(model.score, 0.0, 1.0);
         archive.floats(model.parameters);

@@ -25,7 +25,7 @@ public:
     /// Returns true if the latest score was worse than an earlier one.
     [[nodiscard]] bool isPast() const;
 
-    void serialize(Archive& archive, std::size_t flatSize, bool usesValidation);
+    void serialize(Archive& archive, std::size_t parameterCount, bool usesValidation);
 
 private:
     double m_latestScore = 0.0;

@@ -28,6 +28,13 @@ struct PlannedModel {
     std::optional<std::size_t> validation = {};
 };
 
+/// A model that could be the default export, with its indices in an EvaluationJob.
+struct ExportCandidate {
+    KeptModel kind = KeptModel::mean;
+    std::optional<std::size_t> choice = {};  ///< See EvaluationJob::addForChoice().
+    std::optional<std::size_t> test = {};    ///< It is only reported, and must not decide.
+};
+
 /// A record that awaits its evaluation.
 struct PendingRecord {
     Record record;
@@ -40,7 +47,8 @@ struct PendingRecord {
     std::vector<PlannedModel> watched;  ///< Further workers, whose scores enter only their own rows.
     std::vector<PlannedModel> latest;   ///< The latest models of `sample`; see MetricsRow::latestScore.
     std::optional<PlannedModel> output;
-    std::vector<PlannedModel> beforeLoss;      ///< Only in the final record; see LastCompleteModel::candidates().
+    /// Only in the final record: LastCompleteModel::candidates(), the best model and the output model, in this order.
+    std::vector<ExportCandidate> candidates;
     std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
     ChosenSamplesPtr testSamples;
     ChosenSamplesPtr validationSamples;

@@ -6,6 +6,7 @@
 #include "engine/run/record_metrics.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace gossip {
 
@@ -107,11 +108,27 @@ void RecordScorer::plan(const GroupSnapshot& snapshot, std::optional<FlatArray> 
     }
     if (finalOutput) {
         pending.output = planModel(ModelChoice::kOutput, std::move(*finalOutput), pending);
-        for (LastCompleteModel::Kept& kept : m_kept.lastComplete.candidates()) {
-            pending.beforeLoss.push_back(planModel(ModelChoice::kOutput, std::move(kept.parameters), pending));
-        }
+        planExportCandidates(pending);
     }
     planSurvey(pending);
+}
+
+void RecordScorer::planExportCandidates(PendingRecord& pending) const
+{
+    const auto add = [&](KeptModel kind, const FlatArray& parameters) -> ExportCandidate& {
+        return pending.candidates.emplace_back(kind, pending.job->addForChoice(parameters, pending.validationSamples));
+    };
+    for (const LastCompleteModel::Kept& kept : m_kept.lastComplete.candidates()) {
+        add(KeptModel::beforeLoss, kept.parameters).test = pending.job->add(kept.parameters, {}, pending.testSamples);
+    }
+    if (const std::shared_ptr<const BestModel::Scored> best = m_kept.best.get(); best && !m_testsOnlyAtEnd) {
+        add(KeptModel::best, best->parameters);
+    }
+    if (pending.output->validation) {
+        pending.candidates.push_back({.choice = pending.output->validation});
+    } else if (!pending.candidates.empty()) {
+        add(KeptModel::mean, pending.job->parameters(*pending.output->test));
+    }
 }
 
 bool RecordScorer::canEndBriefly() const
@@ -354,21 +371,29 @@ std::optional<double> RecordScorer::meanScore(const PendingRecord& pending, cons
     return scores.mean;
 }
 
-/// Keeps the best of the models from before a loss of workers, judged on the validation set if there is one.
-BeforeLoss RecordScorer::chooseModelBeforeLoss(const PendingRecord& pending)
+/// Chooses among the models from before a loss of workers, and then the default export. Of equals, the later one wins.
+void RecordScorer::chooseExport(const PendingRecord& pending, FinalModels& models)
 {
-    const auto scoreAt = [&](std::size_t index) {
-        return scoreOf(pending.job->result(index), m_scenario.evaluation.metric);
+    const auto scoreAt = [&](std::optional<std::size_t> index) {
+        return index ? scoreOf(pending.job->result(*index), m_scenario.evaluation.metric) : 0.0;
     };
-    const auto best = std::ranges::max_element(pending.beforeLoss, {}, [&](const PlannedModel& model) {
-        return scoreAt(model.validation.value_or(*model.test));
-    });
-    m_kept.lastComplete.choose(std::size_t(best - pending.beforeLoss.begin()));
-    const LastCompleteModel::Kept kept = *m_kept.lastComplete.beforeLoss();
-    return {.timeS = kept.timeS,
-            .lostWorkers = kept.lostWorkers,
-            .score = scoreAt(*best->test),
-            .finalScore = scoreAt(*pending.output->test)};
+    if (pending.candidates.empty() && m_kept.best.isPast()) {  // Workers that train alone have no output model.
+        models.defaultModel = KeptModel::best;
+    }
+    const ExportCandidate* chosen = nullptr;
+    for (const auto& [index, candidate] : std::views::enumerate(pending.candidates)) {
+        const bool isSaved = candidate.kind != KeptModel::best || m_kept.best.isPast();
+        if (!isSaved || (chosen != nullptr && scoreAt(candidate.choice) < scoreAt(chosen->choice))) {
+            continue;
+        }
+        chosen = &candidate;
+        models.defaultModel = candidate.kind;
+        if (candidate.kind == KeptModel::beforeLoss) {
+            m_kept.lastComplete.choose(std::size_t(index));
+            const LastCompleteModel::Kept kept = *m_kept.lastComplete.beforeLoss();
+            models.beforeLoss = {kept.timeS, kept.lostWorkers, scoreAt(candidate.test), scoreAt(pending.output->test)};
+        }
+    }
 }
 
 void RecordScorer::complete(PendingRecord& pending)
@@ -390,14 +415,12 @@ void RecordScorer::complete(PendingRecord& pending)
         }
         record.averagedDecisionMap = job.decisionMap(*pending.output->test);
     }
-    if (!pending.beforeLoss.empty()) {
-        models.beforeLoss = chooseModelBeforeLoss(pending);
-    }
     if (pending.bestCandidate) {
         const Evaluation validated = job.result(*pending.bestCandidate);
         m_kept.best.offer(job.parameters(*pending.bestCandidate), scoreOf(validated, m_scenario.evaluation.metric),
                           validated.loss);
     }
+    chooseExport(pending, models);
     if (pending.survey.test) {
         m_testSamples->addSurvey(job.result(*pending.survey.test));
     }
@@ -439,7 +462,7 @@ std::map<std::uint32_t, int> RecordScorer::answersOnExamples(const Evaluation& e
 
 void RecordScorer::serialize(Archive& archive)
 {
-    if (m_data && !archive.predates(5)) {
+    if (archive.flag(m_data != nullptr) && m_data) {
         archive(m_evaluations, *m_testSamples, *m_validationSamples);
     }
 }

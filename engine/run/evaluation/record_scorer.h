@@ -64,7 +64,8 @@ private:
     [[nodiscard]] std::optional<double> meanScore(const PendingRecord& pending, const std::vector<PlannedModel>& models,
                                                   std::optional<std::size_t> PlannedModel::*split) const;
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
-    BeforeLoss chooseModelBeforeLoss(const PendingRecord& pending);
+    void planExportCandidates(PendingRecord& pending) const;
+    void chooseExport(const PendingRecord& pending, FinalModels& models);
 
     const Scenario& m_scenario;
     Scheduler& m_scheduler;

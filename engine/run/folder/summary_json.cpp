@@ -258,6 +258,7 @@ void scoreFields(JsonArchive& json, const Scenario& scenario, Summary& summary)
     json.field("evaluation", summary.evaluation, evaluationFields);
     json.field("evaluated_worker", summary.evaluatedWorker);
     json.optionalField("before_loss", summary.beforeLoss, beforeLossFields);
+    json.optionalField("default_model", summary.defaultModel);
     json.derived("topology", [&] { return topologySummaryJson(scenario, summary); });
 }
 

@@ -120,8 +120,12 @@ const char* undeliveredText(std::optional<DeliveryObstacle> obstacle)
     if (obstacle == DeliveryObstacle::partition) {
         return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because of a network partition.");
     }
+    if (obstacle == DeliveryObstacle::dropout) {
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because links had dropped out.");
+    }
     if (obstacle == DeliveryObstacle::crash) {
-        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because their receivers had crashed.");
+        return GOSSIP_TEXT(
+            "Only %1 of %2 messages were delivered, mainly because PCs had crashed or were switched off.");
     }
     if (obstacle == DeliveryObstacle::loss) {
         return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because of message loss on the links.");
@@ -177,7 +181,9 @@ LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, cons
                             "end. The exported model lacks what the others learned."),
                 {std::to_string(summary.averagedWorkers), std::to_string(end.workersAlive)}};
     case RunWarning::forgetting:
-        return {GOSSIP_TEXT("%1 You can export either."), {describeLoss(summary.beforeLoss.value_or(BeforeLoss()))}};
+        return {summary.defaultModel == KeptModel::beforeLoss ? GOSSIP_TEXT("%1 An export gives the earlier one.")
+                                                              : "%1",
+                {describeLoss(summary.beforeLoss.value_or(BeforeLoss()))}};
     case RunWarning::notLearned:
         return describeNotLearned(scenario, summary);
     case RunWarning::seenTestImages:

@@ -54,7 +54,7 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
 /// Returns the sample size for an interval of the \p misses of a run; see Detection::independentDefects.
 double independentDefectsOf(const Summary& summary, const Proportion& misses);
 
-/// Returns the misses and false alarms that follow from the confusion matrix of the exported model, if there is one.
+/// Returns the misses and false alarms that follow from the confusion matrix of the final model, if there is one.
 InspectionErrors inspectionErrorsOf(const Scenario& scenario, const Summary& summary);
 
 }  // namespace gossip

@@ -8,7 +8,7 @@ namespace gossip {
 
 LocalizedText markedWithVersion(LocalizedText text, int version)
 {
-    if (version == kResultVersion) {
+    if (version >= kResultVersion) {
         return text;
     }
     return {GOSSIP_TEXT("%1 (version %2)"), {text, std::to_string(version)}};

@@ -196,7 +196,8 @@ enum class RunWarning {
 /// Why a message has not arrived.
 enum class DeliveryObstacle {
     partition,
-    crash,  ///< Its receiver was down.
+    dropout,
+    crash,  ///< Its receiver was down, or its sender has restarted since.
     loss,
     delay  ///< It is still on its way.
 };
@@ -212,6 +213,9 @@ struct Transfer {
     double seconds = 0.0;
     std::uint64_t bytes = 0;
 };
+
+/// One of the models that a run saves for all workers.
+enum class KeptModel { mean, best, beforeLoss };
 
 /// Describes the model that a run has kept because it lost workers for good, by a crash or a partition.
 struct BeforeLoss {
@@ -256,8 +260,9 @@ struct Summary {
     /// model are those of this worker.
     std::optional<int> evaluatedWorker;
     std::vector<ClassScore> classes;
-    std::optional<BeforeLoss> beforeLoss;  ///< Set if there is a ModelChoice::kBeforeLoss.
-    double evaluationShare = 0.0;          ///< Fraction of the cores' time spent on evaluations (live clock).
+    std::optional<BeforeLoss> beforeLoss;      ///< Set if there is a ModelChoice::kBeforeLoss.
+    KeptModel defaultModel = KeptModel::mean;  ///< See ModelChoice::kDefault.
+    double evaluationShare = 0.0;              ///< Fraction of the cores' time spent on evaluations (live clock).
     double wallSeconds = 0.0;
     std::uint64_t rejectedMessages = 0;
     std::optional<DeliveryObstacle> deliveryObstacle;  ///< The main reason for RunWarning::undelivered, if it is known.

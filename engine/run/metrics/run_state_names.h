@@ -50,9 +50,16 @@ struct EnumNames<RunWarning> {
 };
 
 template <>
+struct EnumNames<KeptModel> {
+    static constexpr std::array<std::pair<KeptModel, const char*>, 3> kAll{
+        {{KeptModel::mean, "mean"}, {KeptModel::best, "best"}, {KeptModel::beforeLoss, "before-loss"}}};
+};
+
+template <>
 struct EnumNames<DeliveryObstacle> {
-    static constexpr std::array<std::pair<DeliveryObstacle, const char*>, 4> kAll{
+    static constexpr std::array<std::pair<DeliveryObstacle, const char*>, 5> kAll{
         {{DeliveryObstacle::partition, "partition"},
+         {DeliveryObstacle::dropout, "dropout"},
          {DeliveryObstacle::crash, "crash"},
          {DeliveryObstacle::loss, "loss"},
          {DeliveryObstacle::delay, "delay"}}};

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/metrics/sample_chooser.h"
 
+#include "engine/core/philox.h"
+
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -46,6 +48,28 @@ void addStrata(std::span<const std::uint32_t> samples, const std::vector<double>
 }
 
 }  // namespace
+
+std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& split, int classes)
+{
+    std::vector<std::uint32_t> order(split.count());
+    std::iota(order.begin(), order.end(), 0U);
+    // The seed is fixed, so that all runs have the same order.
+    std::vector<std::uint32_t> drawn(order.size());
+    std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
+    std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return drawn[a] < drawn[b]; });
+    // Sorting by the relative position of each sample within its class interleaves the classes in proportion.
+    std::vector<double> countOfClass(std::size_t(classes), 0.0);
+    std::vector<double> position(order.size());
+    for (const std::uint32_t i : order) {
+        position[i] = countOfClass[split.labels[i]]++;
+    }
+    for (const std::uint32_t i : order) {
+        position[i] /= countOfClass[split.labels[i]];
+    }
+    std::stable_sort(order.begin(), order.end(),
+                     [&](std::uint32_t a, std::uint32_t b) { return position[a] < position[b]; });
+    return order;
+}
 
 SampleChooser::SampleChooser(const LabeledSamples& split, std::span<const std::uint32_t> order, std::size_t count,
                              Metric metric, std::vector<std::uint32_t> examples)

@@ -13,6 +13,10 @@
 
 namespace gossip {
 
+/// Returns the evaluation order of a split; see TrainingData::testOrder. Images of one production lot or writer are
+/// often adjacent, so the samples are shuffled first.
+std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& split, int classes);
+
 /// Some samples of a split, which stand for all of it.
 struct ChosenSamples {
     std::vector<std::uint32_t> indices;

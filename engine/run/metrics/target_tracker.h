@@ -23,21 +23,9 @@ public:
             archive(each.row.steps);
             archive.anyNumber(each.row.epochs);
             archive(each.row.bytesSent, each.row.messagesSent);
-            if (archive.predates(5)) {
-                each.row.version = archive.predates(4) ? 3 : 4;
-            } else {
-                archive.bounded(each.row.version, 3, kResultVersion);
-            }
+            archive.bounded(each.row.version, 3, kResultVersion);
         };
         archive.sequence(m_confirmed, serializeReached);
-        if (archive.predates(4)) {
-            std::optional<Reached> latest;
-            archive.optional(latest, serializeReached);
-            if (latest) {
-                m_candidates = {{.reached = *latest}};
-            }
-            return;
-        }
         archive(m_exchanges);
         archive.sequence(m_candidates, [&](Candidate& each) {
             serializeReached(each.reached);

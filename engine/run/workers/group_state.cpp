@@ -93,7 +93,7 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       topologies(topologiesOf(scenario)),
       network(scenario.network, scenario.workers.count, scenario.seed, protocolHasServer(scenario),
               placement.transport != nullptr),
-      arrays(work->flatSize()),
+      arrays(work->parameterCount()),
       steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
       exchanges(findProtocol(scenario.protocol.id)->exchanges),
       exchangeRate(exchangesPerStep(scenario.protocol)),
@@ -161,7 +161,7 @@ bool GroupState::returnWeight(Replica& replica, const SumWeight& weight, double 
 
 FlatArray GroupState::initialParameters(int worker) const
 {
-    FlatArray x(work->flatSize());
+    FlatArray x(work->parameterCount());
     work->initialize(worker, x);
     return x;
 }
@@ -171,7 +171,7 @@ FlatArray GroupState::initialParameters(int worker) const
 /// preserves the mean: elastic exchanges keep the sum of workers and center, and Downpour's workers copy the center.
 FlatArray GroupState::meanInitialParameters() const
 {
-    std::vector<double> sum(work->flatSize(), 0.0);
+    std::vector<double> sum(work->parameterCount(), 0.0);
     for (int worker = 0; worker < workers(); ++worker) {
         addTo(sum, initialParameters(worker));
     }

@@ -108,7 +108,8 @@ struct GroupState {
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
     /// Number of pairwise exchanges whose reply was lost permanently.
     std::atomic<std::uint64_t> lostExchangeReplies{0};
-    std::atomic<std::uint64_t> lostToPartitions{0};  ///< This and the next two count this process's lost messages.
+    std::atomic<std::uint64_t> lostToPartitions{0};  ///< This and the next three count this process's lost messages.
+    std::atomic<std::uint64_t> lostToDropouts{0};
     std::atomic<std::uint64_t> lostToCrashes{0};
     std::atomic<std::uint64_t> lostAtRandom{0};
     std::atomic<std::uint64_t> outdatedRanks{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().

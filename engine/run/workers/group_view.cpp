@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <map>
 #include <numeric>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -206,13 +208,23 @@ std::optional<DeliveryObstacle> GroupView::mainDeliveryObstacle() const
 {
     const Network::Totals totals = m_shared.network.totals();
     const std::uint64_t underWay = totals.sent - std::min(totals.sent, totals.delivered + totals.lost);
+    // Those that a dropout holds back at the end are not waiting for a slow link.
+    std::uint64_t heldBack = 0;
+    const std::shared_ptr<const ActiveInterventions> faults = activeInterventions();
+    for (const ExchangeRow& link : m_shared.network.exchanges()) {
+        if (link.to != kAllPeers && faults->silenceBetween(link.from, link.to).exists()) {
+            heldBack += link.sent - std::min(link.sent, link.delivered + link.lost);
+        }
+    }
+    heldBack = std::min(heldBack, underWay);
     using Count = std::pair<std::uint64_t, DeliveryObstacle>;
     const auto [count, obstacle] = std::max({Count(m_shared.lostToPartitions.load(), DeliveryObstacle::partition),
+                                             Count(m_shared.lostToDropouts + heldBack, DeliveryObstacle::dropout),
                                              Count(m_shared.lostToCrashes.load(), DeliveryObstacle::crash),
                                              Count(m_shared.lostAtRandom.load(), DeliveryObstacle::loss),
-                                             Count(underWay, DeliveryObstacle::delay)});
-    // The most frequent of four reasons explains at least a quarter, unless other processes have lost the messages.
-    const bool isKnown = count > 0 && 4 * count >= totals.lost + underWay;
+                                             Count(underWay - heldBack, DeliveryObstacle::delay)});
+    // The most frequent of five reasons explains at least a fifth, unless other processes have lost the messages.
+    const bool isKnown = count > 0 && 5 * count >= totals.lost + underWay;
     if (!isKnown) {
         return std::nullopt;
     }
@@ -259,7 +271,7 @@ void GroupView::visitWeights(const WeightVisitor& visit) const
 std::optional<double> GroupView::meanDrift() const
 {
     // Mixing alone keeps the mean of the M models, so its drift is ‖Σ changeᵢ‖ / M; see MixingBalance.
-    std::vector<double> sum(m_shared.work->flatSize(), 0.0);
+    std::vector<double> sum(m_shared.work->parameterCount(), 0.0);
     std::uint64_t skippedCount = 0;
     for (const auto& worker : m_shared.workerReplicas()) {
         const Lock lock(worker->mutex);
@@ -386,6 +398,12 @@ MetricsRow GroupView::closeInterval(const StepStatistics& statistics, double now
     return metrics;
 }
 
+void GroupView::beginInterval(double nowS)
+{
+    m_lastSnapshotS = nowS;
+    m_stepsAtSnapshot = stepsDone();
+}
+
 /// Puts the models of the last completed round into \p snapshot. Without local steps, the parameters between rounds
 /// are only intermediate results, so these models replace them.
 void GroupView::addSynchronizedModels(GroupSnapshot& snapshot, bool hasLocalSteps) const
@@ -399,6 +417,37 @@ void GroupView::addSynchronizedModels(GroupSnapshot& snapshot, bool hasLocalStep
     }
 }
 
+std::vector<int> GroupView::recentlyAliveWorkers() const
+{
+    constexpr double kMaxMissedShare = 0.1;
+    constexpr double kMaxWaitS = 30.0;  // A final averaging can wait this long for a PC.
+    const bool isAnyAlive = std::ranges::any_of(m_shared.workerReplicas(), &Replica::isAlive);
+    double lastS = isAnyAlive ? m_shared.lastProgressS.load() : 0.0;
+    std::map<int, double> upToDateUntilS;
+    for (const auto& worker : m_shared.workerReplicas()) {
+        const Lock lock(worker->mutex);
+        if (!worker->isAlive() && worker->upToDateUntilS) {
+            upToDateUntilS[worker->id] = *worker->upToDateUntilS;
+            lastS = std::max(lastS, *worker->upToDateUntilS);
+        }
+    }
+    for (const InterventionInstance& fault : activeInterventions()->active()) {
+        if (isAnyAlive && fault.intervention.kind == InterventionKind::crash && fault.untilS() > lastS + kMaxWaitS) {
+            for (const int worker : fault.intervention.workers) {
+                upToDateUntilS.erase(worker);
+            }
+        }
+    }
+    std::erase_if(upToDateUntilS, [&](const auto& each) { return lastS - each.second > kMaxMissedShare * lastS; });
+    return {std::from_range, upToDateUntilS | std::views::keys};
+}
+
+void GroupView::addRecentlyAlive(GroupSnapshot& snapshot) const
+{
+    snapshot.living = recentlyAliveWorkers();
+    snapshot.parameters = modelsOf(snapshot.living);
+}
+
 std::vector<int> GroupView::workersOfOutputModel() const
 {
     const auto isElsewhere = [this](int worker) {
@@ -407,11 +456,17 @@ std::vector<int> GroupView::workersOfOutputModel() const
         return replica.x.empty();
     };
     std::vector<int> largest;
-    for (std::vector<int>& island : islands()) {
+    std::vector<std::vector<int>> all = islands();
+    for (std::vector<int>& island : all) {
         std::erase_if(island, isElsewhere);
         if (island.size() > largest.size()) {
             largest = std::move(island);
         }
+    }
+    const bool isUnited = all.size() == 1 && !activeInterventions()->isPartitioned() && !isLocalOnlyTraining();
+    if (largest.empty() || isUnited) {
+        largest.append_range(recentlyAliveWorkers());
+        std::ranges::sort(largest);
     }
     if (largest.empty()) {
         largest.resize(m_shared.workerReplicas().size());

@@ -109,8 +109,13 @@ public:
 
     /// Copies parameters and metrics, and starts a new measurement interval.
     GroupSnapshot snapshot(double nowS);
-    /// Returns the workers whose models make up the run's output: the largest island (the first, in a tie), or all
-    /// workers if none is alive. Only workers whose parameters are in this process count.
+    /// Returns the workers that are down, but whose models are nearly as recent as any: they have missed at most a
+    /// tenth of the training. If a worker is alive, they must also be about to return.
+    [[nodiscard]] std::vector<int> recentlyAliveWorkers() const;
+    /// Puts the models of recentlyAliveWorkers() into a \p snapshot that has no live worker, so that it can be scored.
+    void addRecentlyAlive(GroupSnapshot& snapshot) const;
+    /// Returns the workers whose models make up the run's output: the largest island (the first, in a tie) and, unless
+    /// the network is split, recentlyAliveWorkers(). Only workers whose parameters are in this process count.
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
     /// Copies one replica's parameters. For a remote replica these are the last ones received, or empty.
     void copyParameters(int replica, FlatArray& out) const;
@@ -124,6 +129,7 @@ public:
 protected:
     GroupView(const GroupSetup& setup, GroupDriver& driver) : m_shared(setup, driver) {}
     ~GroupView() = default;
+    void beginInterval(double nowS);
     void serializeInterval(Archive& archive);
 
     GroupState m_shared;

@@ -188,10 +188,11 @@ void MessageRouter::countLost(const RoutedMessage& message)
 {
     m_shared.network.countLost(message.from, message.to);
     const std::shared_ptr<const ActiveInterventions> faults = m_shared.activeInterventions();
-    if (faults->isPartitionedBetween(message.from, message.to) ||
-        faults->silenceBetween(message.from, message.to).exists()) {
+    if (faults->isPartitionedBetween(message.from, message.to)) {
         ++m_shared.lostToPartitions;
-    } else if (!m_shared.at(message.to).isAlive()) {
+    } else if (faults->silenceBetween(message.from, message.to).exists()) {
+        ++m_shared.lostToDropouts;
+    } else if (!m_shared.at(message.to).isAlive() || isOutdated(message)) {
         ++m_shared.lostToCrashes;
     } else {
         ++m_shared.lostAtRandom;

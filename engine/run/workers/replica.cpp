@@ -63,6 +63,7 @@ void Replica::serialize(Archive& archive)
     archive(incarnation, stepping);
     archive(suspended);
     archive.seconds(suspendedSinceS, waitedS);
+    archive.optional(upToDateUntilS, [&](double& timeS) { archive.seconds(timeS); });
     archive.optional(pendingRestore, serializeMessage);
     archive.boundedSequence(rejectedFrom, 0, archive.replicaCount() - 1);
     archive.boundedSequence(askedPeers, 0, archive.replicaCount() - 1);
@@ -81,18 +82,16 @@ void Replica::serialize(Archive& archive)
     }
     protocol->serialize(archive);
     archive(exchangeRandom, rejoinRandom, corruptNoise);
-    archive.paddedOptional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
+    archive.optional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
     archive(steps);
     archive.anyNumber(newestLoss);
     archive(statistics);
     if (average) {
         archive(*average);
     }
-    if (!archive.predates(5)) {
-        archive(runningTimeout.first);
-        archive.anyNumber(runningTimeout.second);
-        archive.require(runningTimeout.second >= 0.0);
-    }
+    archive(runningTimeout.first);
+    archive.anyNumber(runningTimeout.second);
+    archive.require(runningTimeout.second >= 0.0);
 }
 
 }  // namespace gossip

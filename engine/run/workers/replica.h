@@ -96,6 +96,8 @@ struct alignas(64) Replica {
     // Rarely used fields follow, so that the fields above share few cache lines.
     FlatArray separatePoint GOSSIP_GUARDED_BY(mutex);  ///< See Worker::setGradientPoint().
     SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);  ///< The replica gets it back if it restarts without a peer.
+    /// While the replica is down: when it went down. Unset if its model was stale by then, or has diverged.
+    std::optional<double> upToDateUntilS GOSSIP_GUARDED_BY(mutex);
     StepStatistics earlierStatistics GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
     /// One bit for each rank from which this replica's node receives nothing.
     std::atomic<std::uint64_t> unreachableRanks{0};

@@ -80,10 +80,7 @@ std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
     if (outgoing.bytes) {
         return run().chargedBytes(*outgoing.bytes);
     }
-    // The padding in the flat array does not count as payload.
-    const double share = double(outgoing.values.size()) / double(m_shared.work->flatSize());
-    const auto count = std::size_t(std::llround(share * double(m_shared.work->parameterCount())));
-    std::size_t bytes = wireBytes(count, compressionOf(outgoing));
+    std::size_t bytes = wireBytes(outgoing.values.size(), compressionOf(outgoing));
     if (outgoing.code) {
         bytes += outgoing.code->size();
     }
@@ -145,8 +142,19 @@ WorkerSet ReplicaContext::mutuallyReachableWorkers() const
 
 bool ReplicaContext::linkIsFree(std::size_t receivers) const
 {
+    return hasRoomInQueue(receivers, std::nullopt);
+}
+
+bool ReplicaContext::linkIsFreeTo(int receiver) const
+{
+    requireReplica(receiver);
+    return hasRoomInQueue(1, receiver);
+}
+
+bool ReplicaContext::hasRoomInQueue(std::size_t receivers, std::optional<int> to) const
+{
     constexpr std::size_t kMaxQueuedPerReceiver = 2;
-    int queued = m_shared.network.queuedCount(id(), nowS());
+    int queued = m_shared.network.queuedCount(id(), nowS(), to);
     if (const Transport* transport = m_shared.placement.transport) {
         queued += transport->queuedCount(id());
     }

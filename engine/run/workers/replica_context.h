@@ -32,6 +32,7 @@ public:
     [[nodiscard]] WorkerSet mutuallyReachableWorkers() const override;
     [[nodiscard]] double pushFactor() const override { return m_shared.pushFactor; }
     [[nodiscard]] bool linkIsFree(std::size_t receivers) const override;
+    [[nodiscard]] bool linkIsFreeTo(int receiver) const override;
     [[nodiscard]] double uplinkBusyS() const override { return m_shared.network.uplinkBusyS(id(), nowS()); }
     [[nodiscard]] std::size_t messagesInMemory() const override { return m_shared.arrays.lentCount(); }
     void send(const OutgoingMessage& outgoing) override;
@@ -70,6 +71,7 @@ public:
     }
 
 private:
+    [[nodiscard]] bool hasRoomInQueue(std::size_t receivers, std::optional<int> to) const;
     /// Aborts the process with a message if the protocol has broken the contract of Worker.
     void require(bool condition, const char* violation) const;
     void requireReplica(int replica) const;

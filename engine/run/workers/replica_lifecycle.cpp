@@ -84,6 +84,16 @@ ActiveInterventions::Change ReplicaLifecycle::expire(const std::vector<std::uint
     return changeInterventions(end, {}, nowS, outbox);
 }
 
+void ReplicaLifecycle::restoreInterventions(std::vector<InterventionInstance> instances, double nowS)
+{
+    const Lock changing(m_shared.interventionChangeMutex);
+    auto active = std::make_shared<ActiveInterventions>(*m_shared.activeInterventions());
+    active->restore(std::move(instances));
+    m_shared.setActiveInterventions(std::move(active));
+    Outbox unused;  // All replicas are running, so none asks for a model.
+    syncReplicasWithInterventions({}, nowS, unused);
+}
+
 void ReplicaLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
 {
     const Lock changing(m_shared.interventionChangeMutex);
@@ -120,6 +130,7 @@ void ReplicaLifecycle::discardModels(std::uint64_t outdatedRanks, double nowS)
 void ReplicaLifecycle::discardModel(Replica& replica, double nowS)
 {
     replica.keptWeight = takeDown(replica, ReplicaState::crashed, nowS);
+    replica.upToDateUntilS.reset();
     m_progress.forget(replica.id);
 }
 
@@ -128,7 +139,7 @@ void ReplicaLifecycle::discardModel(Replica& replica, double nowS)
 void ReplicaLifecycle::discardModelsAfter(const InterventionInstance& dropout, const ActiveInterventions& others)
 {
     const std::vector<int>& returning = dropout.intervention.workers;
-    const bool wasGivenUp = dropout.endedS > dropout.intervention.atS + kSilenceS;
+    const bool wasGivenUp = dropout.endedS > dropout.silence.givenUpS();
     // Workers that wait for each other indefinitely cannot get ahead.
     const bool canGetAhead = m_shared.scenario.workload == Workload::training && m_shared.timeout.seconds() > 0.0 &&
                              m_shared.exchanges && (!m_hasProbability || others.highestProbability() > 0.0);
@@ -220,6 +231,8 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
         m_shared.inform(worker, {Notice::crashed}, nowS);
         worker.usesSeparatePoint = false;
         worker.endWait(nowS);
+        const bool isUpToDate = newState != ReplicaState::diverged && !m_progress.isBehind(worker.id);
+        worker.upToDateUntilS = isUpToDate ? std::optional(nowS) : std::nullopt;
         m_shared.listener.onActivity({worker.id, nowS, Activity::Kind::down});
     }
     if (worker.pendingRestore) {

@@ -41,6 +41,7 @@ Link slowestLinkOf(const ActiveInterventions& interventions)
     for (int replica = 0; replica < interventions.replicaCount(); ++replica) {
         takeWorse(slowest, withoutCut(interventions.conditionsOf(replica)));
     }
+    takeWorse(slowest, {.bandwidthMbps = interventions.worstSiteLink().bandwidthMbps});
     return slowest;
 }
 

@@ -25,13 +25,13 @@ namespace {
 
 using Sampler = std::variant<data::BatchSampler, data::BalancedSampler>;
 
-/// Returns the number of floats in the optimizer's state for a parameter array of length \p flatSize.
-std::size_t optimizerStateSize(const TrainingSpec& training, std::size_t flatSize)
+/// Returns the number of floats in the optimizer's state for a parameter array of length \p parameterCount.
+std::size_t optimizerStateSize(const TrainingSpec& training, std::size_t parameterCount)
 {
     if (training.optimizer == Optimizer::adamw) {
-        return 2 * flatSize;
+        return 2 * parameterCount;
     }
-    return training.momentum > 0.0 ? flatSize : 0;
+    return training.momentum > 0.0 ? parameterCount : 0;
 }
 
 /// Mini-batch training on one worker's shard of the data.
@@ -50,15 +50,15 @@ public:
           m_images(std::size_t(net.options().batch)),
           m_views(m_images.size()),
           m_labels(m_images.size()),
-          m_gradient(net.flatSize()),
-          m_moments(optimizerStateSize(m_training, net.flatSize()))
+          m_gradient(net.parameterCount()),
+          m_moments(optimizerStateSize(m_training, net.parameterCount()))
     {
         if (scenario.model.id == kTableModel) {
             // This is the penalty of a logistic regression with C = 1, which adds ‖w‖² / (2N) to the mean loss of N
             // samples. A softmax over two classes holds w as the rows w/2 and −w/2 of W, so the penalty is ‖W‖² / N,
             // and its gradient is (2 / N) W.
             m_training.weightDecay += 2.0 / double(m_data->samplesPerEpoch);
-            m_undecayed = net.parameters().back();
+            m_undecayedCount = net.parameters().back().count();
         }
         if (data::needsAugmenter(m_training.augment)) {
             m_augmenter.emplace(m_data->dataset->shape, m_data->gather.window());
@@ -189,7 +189,7 @@ private:
             return;
         }
         // sgdUpdate() decays every parameter, so this cancels the decay in advance for those that are exempt.
-        for (std::size_t i = m_undecayed.offset; i < m_undecayed.offset + m_undecayed.storage; ++i) {
+        for (std::size_t i = x.size() - m_undecayedCount; i < x.size(); ++i) {
             m_gradient[i] -= float(m_training.weightDecay) * x[i];
         }
         nn::sgdUpdate(x, m_moments, m_gradient, rate, float(m_training.momentum), float(m_training.weightDecay),
@@ -214,8 +214,9 @@ private:
     std::uint64_t m_updates = 0;  ///< Number of AdamW updates in m_moments.
     float m_learningRate = 0.0F;
     bool m_defersNext = false;
-    bool m_isDeferred = false;      ///< True if the protocol applies the gradient of the latest step.
-    nn::ParameterView m_undecayed;  ///< As in logistic regression, the biases of the table model do not decay.
+    bool m_isDeferred = false;  ///< True if the protocol applies the gradient of the latest step.
+    /// As in logistic regression, the biases of the table model do not decay. They are its last parameters.
+    std::size_t m_undecayedCount = 0;
     nn::DropoutKey m_dropout;
 };
 
@@ -230,7 +231,6 @@ public:
           m_initial(std::move(initial)),
           m_classSizes(data::classSizes(m_data->dataset->classNames.size(), m_data->labels, m_data->parts))
     {}
-    [[nodiscard]] std::size_t flatSize() const override { return m_net->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_net->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return m_net->options().batch; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_data->samplesPerEpoch; }
@@ -239,7 +239,7 @@ public:
         if (m_initial.empty()) {
             m_net->initialize(m_scenario.seed, x);
         } else {
-            m_net->importPlain(m_initial, x);
+            std::ranges::copy(m_initial, x.begin());
         }
     }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
@@ -299,8 +299,7 @@ private:
 class VectorWorkFactory : public WorkFactory {
 public:
     explicit VectorWorkFactory(Scenario scenario) : m_scenario(std::move(scenario)) {}
-    [[nodiscard]] std::size_t flatSize() const override { return std::size_t(m_scenario.dimension); }
-    [[nodiscard]] std::size_t parameterCount() const override { return flatSize(); }
+    [[nodiscard]] std::size_t parameterCount() const override { return std::size_t(m_scenario.dimension); }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
     void initialize(int worker, std::span<float> x) const override { data::fillInitialVector(m_scenario, worker, x); }

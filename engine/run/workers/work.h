@@ -46,11 +46,10 @@ public:
 class WorkFactory {
 public:
     virtual ~WorkFactory() = default;
-    [[nodiscard]] virtual std::size_t flatSize() const = 0;         ///< Length of a parameter array, including padding.
-    [[nodiscard]] virtual std::size_t parameterCount() const = 0;   ///< Number of values that an exchange carries.
+    [[nodiscard]] virtual std::size_t parameterCount() const = 0;   ///< Length of a parameter array.
     [[nodiscard]] virtual int samplesPerStep() const = 0;           ///< 0 for workloads without data.
     [[nodiscard]] virtual std::size_t samplesPerEpoch() const = 0;  ///< 0 for workloads without data.
-    /// Writes the worker's initial parameters to \p x, which has flatSize() elements.
+    /// Writes the worker's initial parameters to \p x, which has parameterCount() elements.
     virtual void initialize(int worker, std::span<float> x) const = 0;
     [[nodiscard]] virtual std::unique_ptr<LocalWork> makeLocal(int worker) const = 0;
 
@@ -78,8 +77,7 @@ struct TrainingData {
 
 /// Creates the factory for the scenario's workload.
 /// \param net, data  Null for workloads without data.
-/// \param initial  The parameters that every worker starts with, as Net::importPlain() takes them. If empty, they are
-/// random.
+/// \param initial  The parameters that every worker starts with. If empty, they are random.
 std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
                                              std::shared_ptr<const TrainingData> data, std::vector<float> initial = {});
 

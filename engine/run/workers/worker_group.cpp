@@ -3,12 +3,12 @@
 
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/interventions/intervention_state.h"
-#include "engine/exchange/interventions/random_faults.h"
 #include "engine/exchange/network/event_format.h"
 
 #include <cassert>
 #include <cmath>
 #include <memory>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -132,11 +132,6 @@ void WorkerGroup::completeStep(Replica& worker, float loss, ReplicaContext& cont
     }
 }
 
-std::optional<Intervention> WorkerGroup::nextRandomFault(double afterS) const
-{
-    return gossip::nextRandomFault(m_shared.scenario, *activeInterventions(), m_shared.exchanges, afterS);
-}
-
 void WorkerGroup::deliver(RoutedMessage&& message, double nowS, Outbox& outbox)
 {
     if (!m_shared.placement.isLocal(message.to)) {
@@ -157,7 +152,7 @@ bool WorkerGroup::isValidMessage(const RoutedMessage& message) const
     if (message.content == MessageContent::stateRequest) {
         return !message.parameters;
     }
-    return receiver.protocol->accepts(message, m_shared.work->flatSize());
+    return receiver.protocol->accepts(message, m_shared.work->parameterCount());
 }
 
 bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
@@ -274,16 +269,33 @@ void WorkerGroup::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outb
     context.flush();
 }
 
+void WorkerGroup::resumeAt(const ResumePoint& point)
+{
+    m_shared.steps.addRemote(point.steps);
+    m_shared.lastProgressS = point.nowS;
+    for (const auto& [replica, saved] : std::views::zip(m_shared.replicas, point.replicas)) {
+        const Lock lock(replica->mutex);
+        replica->steps = saved.steps;
+        replica->waitedS = saved.waitedS;
+        replica->x = saved.model;
+        replica->average = saved.average;
+    }
+    for (const ExchangeRow& link : point.traffic) {
+        m_shared.network.add(link);
+    }
+    beginInterval(point.nowS);
+    m_lifecycle.restoreInterventions(point.interventions, point.nowS);
+}
+
 void WorkerGroup::serialize(Archive& archive)
 {
     const auto replicas = int(m_shared.replicas.size());
     archive.setArrayPool(m_shared.arrays);
     archive.setReplicaCount(replicas);
     archive.setHeaderTypes(m_shared.headerTypes);
-    // Loading checks the names of the sections, so renaming one would make existing checkpoints unreadable.
-    archive.section("cluster");
+    archive.section("group");
     // Loading fails unless the checkpoint has the same number of replicas and of parameters.
-    for (const std::size_t expected : {m_shared.replicas.size(), m_shared.work->flatSize()}) {
+    for (const std::size_t expected : {m_shared.replicas.size(), m_shared.work->parameterCount()}) {
         std::size_t stored = expected;
         archive.bounded(stored, expected, expected);
     }
@@ -292,7 +304,7 @@ void WorkerGroup::serialize(Archive& archive)
     archive.anyNumber(lastProgressS);
     serializeInterval(archive);
     archive(m_shared.ledger, m_shared.network);
-    archive.section("disturbances");
+    archive.section("interventions");
     std::vector<InterventionInstance> interventions = m_shared.activeInterventions()->all();
     serializeInterventionInstances(archive, interventions, replicas, server().has_value());
     if (archive.isLoading()) {
@@ -309,16 +321,13 @@ void WorkerGroup::serialize(Archive& archive)
             archive(replica->steps);
         }
     }
-    if (archive.predates(4)) {
-        archive.section("restarts and obstacles");
-    }
-    archive(m_lifecycle, m_shared.lostToPartitions, m_shared.lostToCrashes, m_shared.lostAtRandom);
+
+    archive(m_lifecycle, m_shared.lostToPartitions, m_shared.lostToDropouts, m_shared.lostToCrashes,
+            m_shared.lostAtRandom);
     for (const auto& replica : m_shared.replicas) {
         const Lock lock(replica->mutex);
         archive(replica->firstCurrentIncarnation, replica->sendAttempts.all, replica->sendAttempts.blocked);
-        if (!archive.predates(5)) {
-            archive.optional(replica->keptWeight, [&](double& weight) { archive.bounded(weight, 0.0, kMaxTimeS); });
-        }
+        archive.optional(replica->keptWeight, [&](double& weight) { archive.bounded(weight, 0.0, kMaxTimeS); });
     }
 }
 

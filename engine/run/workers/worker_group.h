@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/exchange/interventions/random_faults.h"
 #include "engine/run/workers/group_view.h"
 #include "engine/run/workers/message_router.h"
 #include "engine/run/workers/replica_directory.h"
 #include "engine/run/workers/replica_lifecycle.h"
+#include "engine/run/workers/resume_point.h"
 
 #include <cstdint>
 #include <optional>
@@ -42,8 +44,11 @@ public:
     /// Returns the worker's step time relative to the fastest worker's, including slowdown faults.
     [[nodiscard]] double slowFactor(int worker) const { return m_shared.slowFactor(worker); }
 
-    /// See gossip::nextRandomFault().
-    [[nodiscard]] std::optional<Intervention> nextRandomFault(double afterS) const;
+    /// Returns the random faults that the sites have under their present conditions.
+    [[nodiscard]] RandomFaults randomFaults() const
+    {
+        return {m_shared.scenario, *activeInterventions(), m_shared.exchanges};
+    }
 
     // --- Communication between replicas ---
 
@@ -72,6 +77,8 @@ public:
     /// finishStep(). Loading must be the first call on a new worker group of the same scenario (stop limits may
     /// differ).
     void serialize(Archive& archive);
+    /// Takes the place of loading. The protocols and the optimizers begin afresh.
+    void resumeAt(const ResumePoint& point);
 
 private:
     bool applyUpdate(Replica& worker, float loss) GOSSIP_REQUIRES(worker.mutex);

@@ -108,6 +108,8 @@ struct SiteKey {
 };
 /// Returns nullopt unless \p path is that of one value of one site, which need not exist.
 std::optional<SiteKey> findSiteKey(const std::string& path);
+/// Returns the name that each value has in `sites`, by the key that sets it for all sites.
+std::map<std::string, std::string> siteValueNames();
 
 /// Returns the keys that `protocol_overrides` can set for \p protocol.
 std::vector<const Key*> overridableKeys(const std::string& protocol);

@@ -318,9 +318,16 @@ void addNetworkKeys(const Rows& rows)
     rows.value("network.bandwidth_mbps", GOSSIP_MEMBER(network.bandwidthMbps), {readBandwidth})
         .takes(Type::number, 0, 1e6)
         .texts(GOSSIP_TEXT("Bandwidth"),
-               GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."), GOSSIP_TEXT("Mbit/s"))
+               GOSSIP_TEXT("Upload and download bandwidth of each site, which its workers share. 0 means unlimited."),
+               GOSSIP_TEXT("Mbit/s"))
         .labels({{"0", GOSSIP_TEXT("unlimited")}})
         .reported(Reported::always);
+    rows.value("network.upload_mbps", GOSSIP_MEMBER(network.uploadMbps), {readBandwidth})
+        .takes(Type::number, 0, 1e6)
+        .texts(GOSSIP_TEXT("Upload"),
+               GOSSIP_TEXT("Upload bandwidth of each site, if it differs from the download. 0 means that it does not."),
+               GOSSIP_TEXT("Mbit/s"))
+        .labels({{"0", GOSSIP_TEXT("as the bandwidth")}});
     rows.number("network.packet_loss", GOSSIP_MEMBER(network.packetLoss), 0, 1)
         .texts(GOSSIP_TEXT("Packet loss"),
                GOSSIP_TEXT("Fraction of packets that are lost in one direction, which is about half of the loss that "

@@ -110,6 +110,16 @@ void addPcKeys(const Rows& rows)
 
 }  // namespace
 
+std::map<std::string, std::string> siteValueNames()
+{
+    std::map<std::string, std::string> names;
+    for (const ObjectField<SiteSpec>& field : siteFields()) {
+        const std::string name = field.key;
+        names.emplace(name == "pc" ? "pc.kind" : "network." + name, name);
+    }
+    return names;
+}
+
 std::optional<SiteKey> findSiteKey(const std::string& path)
 {
     constexpr std::string_view kPrefix = "sites.";
@@ -117,12 +127,12 @@ std::optional<SiteKey> findSiteKey(const std::string& path)
     if (!path.starts_with(kPrefix) || lastPoint <= kPrefix.size()) {
         return std::nullopt;
     }
-    const std::string name = path.substr(lastPoint + 1);
-    if (std::ranges::count(siteFields(), name, &ObjectField<SiteSpec>::key) == 0) {
-        return std::nullopt;
+    for (const auto& [general, name] : siteValueNames()) {
+        if (name == path.substr(lastPoint + 1)) {
+            return SiteKey{path.substr(kPrefix.size(), lastPoint - kPrefix.size()), findKey(general)};
+        }
     }
-    return SiteKey{path.substr(kPrefix.size(), lastPoint - kPrefix.size()),
-                   findKey(name == "pc" ? "pc.kind" : "network." + name)};
+    return std::nullopt;
 }
 
 void addDropoutKeys(const Rows& rows)

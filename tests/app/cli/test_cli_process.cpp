@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads serial
 #include "engine/core/text/csv_splitter.h"
-#include "engine/learning/nn/kernels/simd.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/support/programs.h"
 
@@ -44,7 +43,7 @@ private Q_SLOTS:
     void refusedThreadsAreOneSentence();
     void everyLocaleReadsAndPrintsTheSame();
     void pathsOfAnyBytesWorkFromStartToResume();
-    void resumeRejectsADifferentModelLayout();
+    void aRunResumesOnAnotherProcessor();
     void aTildeIsTheHomeFolder();
     void modelsDoNotContainTheDataPath();
     void noFileContainsTheHomePath();
@@ -229,19 +228,20 @@ void TestCliProcess::pathsOfAnyBytesWorkFromStartToResume()
     QVERIFY(rows[rows.size() - 2].split(',')[1].toInt() >= 500);
 }
 
-void TestCliProcess::resumeRejectsADifferentModelLayout()
+void TestCliProcess::aRunResumesOnAnotherProcessor()
 {
-    if (gossip::nn::activeSimdLevel() != gossip::nn::SimdLevel::avx512) {
-        QSKIP("needs a processor with AVX-512, which can play one without");
-    }
-    // The filters fill whole vectors on both processors, so the models have the same size but a different order.
-    const Ended ended =
-        shell(QStringLiteral("\"$0\" run small.json --quiet --out r --set stop.steps=8 --set 'model={\"layers\": "
-                             "[{\"kind\": \"convolution\", "
-                             "\"filters\": 32, \"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}' && "
-                             "ONEDNN_MAX_CPU_ISA=AVX2 \"$0\" run r --resume --quiet --set stop.steps=16"));
-    QVERIFY2(ended.err.contains(QStringLiteral("different processor type")), qPrintable(ended.err));
-    QCOMPARE(ended.code, 2);
+    // The kernels of the two processors block these filters differently.
+    const Ended ended = shell(QStringLiteral(
+        "for out in same other; do \"$0\" run small.json --quiet --out $out --set stop.steps=40 "
+        "--set protocol.id=update-gossip --set 'model={\"layers\": [{\"kind\": \"convolution\", \"filters\": 20, "
+        "\"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}'; done && "
+        "\"$0\" run same --resume --quiet --set stop.steps=48 && "
+        "ONEDNN_MAX_CPU_ISA=SSE41 \"$0\" run other --resume --quiet --set stop.steps=48"));
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const auto lossOf = [this](const QString& run) {
+        return jsonFile(m_folder->filePath(run + "/summary.json"))["final"].toObject()["test_loss"].toDouble();
+    };
+    QCOMPARE_LT(std::abs(lossOf("other") / lossOf("same") - 1.0), 1e-3);
 }
 
 void TestCliProcess::aTildeIsTheHomeFolder()

@@ -123,7 +123,7 @@ void TestCliShortfalls::undeliveredMessagesGetTheirReason_data()
     QTest::newRow("partition") << faults("{'at_s': 0, 'kind': 'partition', 'groups': [[0, 1, 2], [3, 4, 5], [6, 7]]}")
                                << "because of a network partition";
     QTest::newRow("crash") << faults("{'at_s': 0, 'kind': 'crash', 'workers': [0, 1, 2, 3, 4]}")
-                           << "because their receivers had crashed";
+                           << "because PCs had crashed";
     QTest::newRow("loss") << "network.loss=0.8"
                           << "because of message loss";
     QTest::newRow("delay") << "network.latency_ms=3000"

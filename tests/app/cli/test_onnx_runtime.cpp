@@ -62,7 +62,7 @@ ReferenceCase makeReferenceCase(const std::vector<LayerSpec>& layers, const Imag
     if (!net) {
         qFatal("%s", net.error().str().c_str());
     }
-    FlatArray flat((*net)->flatSize(), 0.0F);
+    FlatArray flat((*net)->parameterCount(), 0.0F);
     (*net)->initialize(5, flat);
     test::varyNormalizations(**net, flat);
     ReferenceCase reference;
@@ -73,8 +73,7 @@ ReferenceCase makeReferenceCase(const std::vector<LayerSpec>& layers, const Imag
     for (const nn::ParameterView& view : (*net)->parameters()) {
         reference.model.network.dims.push_back(view.dims);
     }
-    reference.model.network.parameters.resize((*net)->parameterCount());
-    (*net)->exportPlain(flat, reference.model.network.parameters);
+    reference.model.network.parameters.assign_range(flat);
     RandomStream random(9, RandomPurpose::noise, 0);
     for (int channel = 0; channel < input.channels; ++channel) {
         std::get<PixelInput>(reference.model.input).scaling.mean.push_back(float(100 + 20 * channel));

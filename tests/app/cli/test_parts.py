@@ -134,7 +134,7 @@ class StoredWork(InEmptyFolder):
 
     def test_a_comparison_of_a_handwritten_scenario_goes_on_with_its_split(self):
         run("compare", "4.0/comparison", "--resume", "--seeds", "1-2", "-q")
-        self.assertEqual({part_pattern(each) for each in pathlib.Path("4.0/comparison-v5/runs").glob("*2")}, {"(4.0)"})
+        self.assertEqual({part_pattern(each) for each in pathlib.Path("4.0/comparison-v6/runs").glob("*2")}, {"(4.0)"})
 
 
 if __name__ == "__main__":

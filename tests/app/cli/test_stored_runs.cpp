@@ -125,9 +125,9 @@ void TestStoredRuns::anUnfinishedRunContinues()
         const RunFiles files = runIn(work, run);
         const MetricsRow& end = files.summary->final.metrics;
         QVERIFY(std::abs(*files.summary->score - 0.910) < kScoreTolerance);
-        QCOMPARE(end.steps, unbroken.final.metrics.steps);
+        QVERIFY(unbroken.final.metrics.steps - end.steps <= 2);  // The steps in progress begin again.
         // The traffic has one meaning from the start, and the rows of the earlier version keep theirs.
-        QCOMPARE(end.bytesSent, unbroken.final.metrics.bytesSent);
+        QVERIFY(std::abs(double(end.bytesSent) / double(unbroken.final.metrics.bytesSent) - 1.0) < 0.03);
         QCOMPARE(end.version, kResultVersion);
         QCOMPARE(files.records.at(1).metrics.bytesSent, stored.bytesSent);
         QCOMPARE(files.records.at(1).metrics.version, versionOf(release));
@@ -161,8 +161,11 @@ void TestStoredRuns::aRunKeepsItsTimeout()
     QCOMPARE(resume(work, "run-stalled", 20).code, 0);
     for (const char* run : {"again", "run-stalled"}) {
         QCOMPARE(runIn(work, run).summary->outcome, RunState::stalled);
-        QCOMPARE(runIn(work, run).summary->final.metrics.steps, stored.summary->final.metrics.steps);
     }
+    const std::uint64_t steps = stored.summary->final.metrics.steps;
+    QCOMPARE(runIn(work, "again").summary->final.metrics.steps, steps);
+    // A protocol that begins afresh lets both live workers take one step before they wait.
+    QCOMPARE(runIn(work, "run-stalled").summary->final.metrics.steps, steps + 2);
     QCOMPARE(resume(work, "run-rule", 20).code, 0);
     QCOMPARE(runIn(work, "run-rule").summary->final.metrics.steps, 400U);
 }
@@ -220,7 +223,7 @@ void TestStoredRuns::anUnfinishedComparisonRunsAgainBesideItself()
     QVERIFY(work.cli({"compare", "comparison-interrupted"}).out.contains("1 of 4 runs have finished"));
     QCOMPARE(work.cli({"compare", "comparison-interrupted", "--resume", "-q"}).code, 0);
     QVERIFY(filesIn(work.path("comparison-interrupted")) == before);
-    const ComparisonOutcome again = *readComparisonFolder(work.path("comparison-interrupted-v5").toStdString());
+    const ComparisonOutcome again = *readComparisonFolder(work.path("comparison-interrupted-v6").toStdString());
     QVERIFY(again.isComplete);
     QCOMPARE(again.rows.size(), 4U);
     for (const TrialResult& row : again.rows) {
@@ -248,7 +251,7 @@ void TestStoredRuns::anUnfinishedSearchShowsItsRuns()
     QCOMPARE(readComparisonFolder(work.path("search-interrupted").toStdString())->rows.size(), 6U);
     const Ended resumed = work.cli({"compare", "search-interrupted", "--resume", "-q"});
     QCOMPARE(resumed.code, 0);
-    QVERIFY(readComparisonFolder(work.path("search-interrupted-v5").toStdString())->isComplete);
+    QVERIFY(readComparisonFolder(work.path("search-interrupted-v6").toStdString())->isComplete);
 }
 
 void TestStoredRuns::aNewerVersionIsRefused()
@@ -263,7 +266,7 @@ void TestStoredRuns::aNewerVersionIsRefused()
         QVERIFY2(refused.err.contains("is from a newer version"), qPrintable(file + refused.err));
     }
     const QString plan = work.path("new/experiment.json");
-    overwrite(plan, contentOf(plan).replace("\"version\": 5", "\"more\": 1, \"version\": 6"));
+    overwrite(plan, contentOf(plan).replace("\"version\": 6", "\"more\": 1, \"version\": 7"));
     QCOMPARE(work.cli({"compare", "new", "--resume"}).err, "gossiplab-cli: new is from a newer version of Gossip Lab, "
                                                            "and was not changed. Update Gossip Lab to open it.\n");
 }

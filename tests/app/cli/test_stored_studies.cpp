@@ -38,9 +38,9 @@ QStringList numbersIn(const QString& page)
 }
 
 /// Returns the first cell in which two CSV texts differ by more than another processor's rounding, or an empty string.
-/// The column "gossip" need only agree on average. Its models travel as int8 in blocks of consecutive weights, and
-/// oneDNN orders the weights differently for each instruction set.
-QString firstDifference(const QString& actual, const QString& expected)
+/// \param noisyColumn  It need only agree on average. Among thousands of weights that travel as int8, a difference in
+/// the last digit rounds some the other way, and those then do so with more.
+QString firstDifference(const QString& actual, const QString& expected, const QString& noisyColumn = {})
 {
     const QRegularExpression separator("[,\n]");
     const QStringList ours = QString(actual).remove(QChar::ByteOrderMark).split(separator);
@@ -56,7 +56,7 @@ QString firstDifference(const QString& actual, const QString& expected)
         const double distance = std::abs(ours[i].toDouble(&isOursNumber) - theirs[i].toDouble(&isTheirsNumber)) /
                                 (1.0 + std::abs(theirs[i].toDouble()));
         const bool areNumbers = isOursNumber && isTheirsNumber;
-        if (areNumbers && header[i % header.size()] == "gossip") {
+        if (areNumbers && !noisyColumn.isEmpty() && header[i % header.size()] == noisyColumn) {
             gossipDistance += distance / double(expected.count('\n'));
         } else if (ours[i] != theirs[i] && !(areNumbers && distance <= 0.01)) {
             return ours[i] + " instead of " + theirs[i];
@@ -111,13 +111,20 @@ class TestStoredStudies : public QObject {
     }
 
     /// Resumes \p interrupted, which must give the scores of \p finished and keep what it had.
-    void checkResuming(const StoredWork& work, const QString& interrupted, const QString& finished) const
+    void checkResuming(const StoredWork& work, const QString& interrupted, const QString& finished,
+                       const QString& noisyColumn = {}) const
     {
         const QMap<QString, QByteArray> before = filesIn(work.path(interrupted));
+        QCOMPARE(runProgram("cp", {"-r", work.path(interrupted), work.path("older-pc")}).code, 0);
         const QString page = output(work, {"study", interrupted, "--resume", "--threads", "1"});
+        QCOMPARE(work.cli({"study", "older-pc", "--resume", "--threads", "1"}, {"ONEDNN_MAX_CPU_ISA=SSE41"}).code, 0);
+        QCOMPARE(firstDifference(contentOf(work.path("older-pc/scores.csv")),
+                                 contentOf(work.path(interrupted + "/scores.csv")), noisyColumn),
+                 "");
         QVERIFY2(page.contains("sent in all") && !page.contains("(version"), qPrintable(page));
+        // The int8 blocks of earlier versions followed the layout of their processor, and so rounded other values.
         QCOMPARE(firstDifference(contentOf(work.path(interrupted + "/scores.csv")),
-                                 contentOf(work.path(finished + "/scores.csv"))),
+                                 contentOf(work.path(finished + "/scores.csv")), "gossip"),
                  "");
         QVERIFY(filesIn(work.path(interrupted + "/version-" + m_version)) == before);
     }
@@ -209,7 +216,7 @@ private Q_SLOTS:
 
     void anUnfinishedStudyOfImagesRunsAgainOnItsFolds()
     {
-        checkResuming(*m_images, "study-images-interrupted", "study-images");
+        checkResuming(*m_images, "study-images-interrupted", "study-images", "gossip");
     }
 
     void anUnfinishedStudyWithOtherDataIsLeftAlone()

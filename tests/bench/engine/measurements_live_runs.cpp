@@ -98,7 +98,7 @@ double measureBaselinePasses(const std::shared_ptr<const nn::Net>& net, int thre
             nn::useOneThread();
             platform::lowerThreadPriority();
             nn::ExecutionSlot slot(net);
-            FlatArray x(net->flatSize());
+            FlatArray x(net->parameterCount());
             FlatArray gradient(x.size());
             net->initialize(1, x);
             std::ranges::generate(slot.trainingInput(), [i = 0]() mutable { return std::sin(float(++i)); });
@@ -232,7 +232,7 @@ Result<MemoryReport> measureMemory(BenchSession& session, int threads)
         memory.slot = platform::processUsage().residentBytes - before;
         memory.slotComputed = setup->net->slotBytes();
         memory.parameters = setup->net->parameterCount();
-        memory.workerComputed = 3 * setup->net->flatSize() * sizeof(float);
+        memory.workerComputed = 3 * setup->net->parameterCount() * sizeof(float);
     }
     std::array<std::size_t, 2> resident{};
     for (std::size_t i = 0; i < kWorkers.size() && session.shouldContinue(); ++i) {

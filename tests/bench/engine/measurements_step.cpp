@@ -16,7 +16,7 @@ Result<StepTime> measureStep(BenchSession& session, const RunSetup& setup, doubl
 {
     const nn::NetOptions& options = setup.net->options();
     nn::ExecutionSlot slot(setup.net);
-    FlatArray x(setup.net->flatSize());
+    FlatArray x(setup.net->parameterCount());
     setup.net->initialize(1, x);
     FlatArray velocity(x.size());
     FlatArray gradient(x.size());
@@ -50,7 +50,7 @@ Result<StepTime> measureStep(BenchSession& session, const RunSetup& setup, doubl
 EvaluationTime measureEvaluation(BenchSession& session, const RunSetup& setup, double seconds)
 {
     nn::ExecutionSlot slot(setup.net);
-    FlatArray x(setup.net->flatSize());
+    FlatArray x(setup.net->parameterCount());
     setup.net->initialize(1, x);
     BestTime chunk;
     const int perChunk = setup.net->options().inferenceBatch;

@@ -63,7 +63,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the results")
     parser.add_argument("--seeds", type=int, nargs="+", default=[101, 102, 103])
+    parser.add_argument("--latency", type=float, default=TASK["network"]["latency_ms"], help="of all links, in ms")
     arguments = parser.parse_args()
+    TASK["network"]["latency_ms"] = arguments.latency
     lan.enter_own_network()
     if not lan.HAS_NAMESPACES:
         raise SystemExit("This needs the right to make network namespaces.")

@@ -56,7 +56,7 @@ public:
 
     std::set<int> cutOff;
     std::set<int> asleep;  ///< Nodes that are connected and receive, but send nothing.
-    const ModelCodec codec{oneNumber(), nullptr};
+    const ModelCodec codec{oneNumber(), 1};
 
 private:
     struct TestNode : transport::Wire {
@@ -153,9 +153,9 @@ private Q_SLOTS:
     void malformedAndUnsolicitedModelsChangeNothing()
     {
         Nodes nodes(kThreeParts);
-        const MessageBody poison = nodes.codec.encodeModel(FlatArray(1, std::numeric_limits<float>::quiet_NaN()));
+        const MessageBody poison = nodes.codec.encodeValues(FlatArray(1, std::numeric_limits<float>::quiet_NaN()));
         QCOMPARE(nodes.at(0).handleMessage(1, Contribution{1}, poison), kMalformed);
-        QVERIFY(!nodes.at(2).handleMessage(1, CommonModel{0b111}, nodes.codec.encodeModel(FlatArray(1, 99.0F))));
+        QVERIFY(!nodes.at(2).handleMessage(1, CommonModel{0b111}, nodes.codec.encodeValues(FlatArray(1, 99.0F))));
         nodes.rounds(5);
         QCOMPARE(nodes.resultOf(2), std::pair(6.0F, 0b101));
     }

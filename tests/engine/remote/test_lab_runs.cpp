@@ -107,11 +107,13 @@ private Q_SLOTS:
             std::vector<float> values(700);
             std::generate_n(values.begin(), 400, [&] { return float(random.normal()); });
             std::vector<float> come(values.size());
-            unpack(*ModelCodec(endless(), nullptr).encodeValues(values, compression), compression, come);
+            unpack(*ModelCodec(endless(), std::size_t(endless().dimension)).encodeValues(values, compression),
+                   compression, come);
             quantizeInPlace(values, compression);
             QCOMPARE(come, values);
             values[5] = NAN;
-            unpack(*ModelCodec(endless(), nullptr).encodeValues(values, compression), compression, come);
+            unpack(*ModelCodec(endless(), std::size_t(endless().dimension)).encodeValues(values, compression),
+                   compression, come);
             QVERIFY(std::isnan(come[5]));
         }
     }
@@ -122,7 +124,7 @@ private Q_SLOTS:
         double squares = 0.0;
         for (int seed = 0; seed < 40; ++seed) {
             const FlatArray sketch =
-                ModelCodec(endless({"workload_options.dimension=20000", "seed=" + std::to_string(seed)}), nullptr)
+                ModelCodec(endless({"workload_options.dimension=20000", "seed=" + std::to_string(seed)}), 20000)
                     .sketch(ones);
             squares +=
                 std::pow(std::inner_product(sketch.begin(), sketch.end(), sketch.begin(), 0.0) / 20000 - 1.0, 2) / 40;
@@ -280,7 +282,7 @@ private Q_SLOTS:
             return b.sendPayload(manifest),
                    b.latest<StatusReport>() && b.latest<StatusReport>()->phase == SessionPhase::running;
         }));
-        const ModelCodec codec(endless(), nullptr);
+        const ModelCodec codec(endless(), std::size_t(endless().dimension));
         RoutedMessage message;
         message.from = 2;
         message.count = std::size_t(endless().dimension);
@@ -288,7 +290,7 @@ private Q_SLOTS:
         std::uint64_t number = 0;
         for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
             b.send({encodeEnvelope({b.run, Push{++number, 1, codec.encodeHeader(message), cutAndHeld.first}}),
-                    codec.encodeModel(FlatArray(message.count, 1.0F))});
+                    codec.encodeValues(FlatArray(message.count, 1.0F))});
             QVERIFY(rig.until([&] {
                 b.sendPayload(SnapshotRequest{cutAndHeld.first, false, cutAndHeld.first}, true);
                 const auto* last = b.latest<SnapshotReply>();

@@ -61,6 +61,15 @@ class Runs(unittest.TestCase):
             self.assertLessEqual(abs(b["clock_offset_ms"]), 2 * b["clock_error_ms"] + 50)
             c.assert_one_model()
 
+    def test_protocols_that_send_parts_of_a_model_run_on_mixed_processors(self):
+        for settings in (["protocol.id=update-gossip"], ["protocol.id=allreduce"], ["protocol.id=local-sgd"], ["protocol.id=diloco"],
+                         ["protocol.id=gossip-pga"], ["protocol.id=sparse-broadcast"], ["network.compression=int8"]):
+            with self.subTest(settings), Cluster("AB") as c:
+                c.environments["B"] = {"ONEDNN_MAX_CPU_ISA": "SSE41"}
+                c.start({**LEARNING, "model": {"id": "small-cnn"}}, *halves("A", "B"), "stop.target_accuracy=0.7", *settings)
+                self.assertEqual(c.result()["stopped_by"], "target_accuracy")
+                c.assert_one_model()
+
     @needs_lines
     def test_the_reported_traffic_is_what_the_network_cards_count(self):
         # With sparse updates of a small model, the payload is the least part of the traffic.

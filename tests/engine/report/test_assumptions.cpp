@@ -64,7 +64,7 @@ void TestAssumptions::everySiteIsStated()
                      "Switched off now and then.",
                      "Kobe, Nara: " + kFlawless,
                      "Jitter: 2 ms; Length of a dropout: 2 s; Time switched off: 20 %; Length of a switch-off: 5 s.",
-                     "Reconnecting prolongs each dropout by up to 1.5 s."}));
+                     "Reconnecting prolongs each dropout."}));
     QVERIFY(conditionsWith({"network.packet_loss=0.0004"}).at(0).contains("packet loss 0.04 %"));
 }
 
@@ -83,7 +83,7 @@ void TestAssumptions::sitesThatAreAlikeShareASentence()
     const QStringList allOwn = conditionsWith(own);
     QCOMPARE(allOwn.size(), 2);
     QVERIFY(allOwn.at(0).startsWith("All workers: latency 9 ms"));
-    QVERIFY(allOwn.at(1).startsWith("Within a site, and at a server: latency 0 ms"));
+    QVERIFY(allOwn.at(1).startsWith("A server: latency 0 ms"));
 }
 
 void TestAssumptions::faultsAreListedUpToTheEnd()
@@ -99,9 +99,8 @@ void TestAssumptions::aVariedValueIsNotStatedAsFixed()
 {
     const QStringList lines = linesOf(report::assumedConditions(
         planOf(smallComparison(R"("set": ["sites.3.dropouts=0.5"], "vary": {"network.dropouts": [0, 0.1]})"))));
-    QVERIFY(lines.at(0).contains("dropouts 50 %"));
-    QCOMPARE(lines.at(1),
-             "Workers 0, 1, 2: latency 0 ms, bandwidth unlimited, packet loss 0 %, PC: Always on, Dropouts varied.");
+    QCOMPARE(lines.at(0),
+             "All workers: latency 0 ms, bandwidth unlimited, packet loss 0 %, PC: Always on, Dropouts varied.");
     const ComparisonPlan growing =
         planOf(smallComparison(R"("set": ["sites.1.latency_ms=80"], "vary": {"workers.count": [2, 8]})"));
     QVERIFY(linesOf(report::assumedConditions(growing)).contains("All others: " + kFlawless));

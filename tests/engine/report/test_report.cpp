@@ -148,13 +148,13 @@ void TestReport::aRunBecomesADocument()
     QCOMPARE(document.date.size(), std::size_t(10));
     QVERIFY(answerOf(document).size() <= 3);
 
-    QCOMPARE(headingsOf(document), QStringList({"Summary", "Curves", "The exported model, by class", "Setup"}));
+    QCOMPARE(headingsOf(document), QStringList({"Summary", "Curves", "The final model, by class", "Setup"}));
     const std::vector<report::FaultSpan> faults = faultSpansOf(document);
     QCOMPARE(faults.size(), std::size_t(1));
     QCOMPARE(faults[0].name.str(), std::string("Down: 1"));
     QVERIFY(faults[0].from == 1.0);
     QVERIFY(faults[0].to == 2.0);
-    const auto* matrix = firstBlock<report::FigureRow>(sectionOf(document, "The exported model, by class"));
+    const auto* matrix = firstBlock<report::FigureRow>(sectionOf(document, "The final model, by class"));
     QCOMPARE(std::get<report::HeatMap>(matrix->figures.at(0)).cells.size(), std::size_t(4));
     QVERIFY(isWhole(document));
     const auto* made = firstBlock<report::Table>(sectionOf(document, "Setup"));

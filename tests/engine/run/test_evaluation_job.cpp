@@ -23,7 +23,7 @@ void TestEvaluationJob::isBehindOnlyIfItCanStillCatchUp()
         prepareRun(bench::scenarioOf(bench::kLenet5, 1, 0.0), bench::makeRandomDataset(bench::kLenet5, 100, 200), 1);
     QVERIFY(setup);
     EvaluationJob job(setup->net, setup->data);
-    job.add(FlatArray(setup->net->flatSize()), {});
+    job.add(FlatArray(setup->net->parameterCount()), {});
     nn::ExecutionSlot slot(setup->net);
     QVERIFY(job.runChunk(slot));
     QCOMPARE(job.shareDone(), 0.25);

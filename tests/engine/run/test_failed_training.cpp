@@ -98,7 +98,6 @@ struct DeadUnitWork : LocalWork {
 
 struct DeadUnitFactory : WorkFactory {
     static constexpr std::size_t kSize = 37;
-    [[nodiscard]] std::size_t flatSize() const override { return kSize; }
     [[nodiscard]] std::size_t parameterCount() const override { return kSize; }
     [[nodiscard]] int samplesPerStep() const override { return 1; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 100; }

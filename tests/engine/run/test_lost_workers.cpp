@@ -5,8 +5,11 @@
 #include "engine/run/folder/summary_json.h"
 #include "tests/support/run_files.h"
 
+#include <QScopedValueRollback>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <format>
 
 namespace test_lost_workers {
 
@@ -95,6 +98,83 @@ private Q_SLOTS:
         QVERIFY(test::asStoredModel(path("kept.onnx")) == contentOf(path("whole/before-loss.onnx")));
         QVERIFY(test::asStoredModel(path("kept.onnx")) != contentOf(path("whole/model.onnx")));
         QCOMPARE(readSummaryFile(path("resumed"))->summary.beforeLoss->timeS, 30.0);
+    }
+
+    void theDefaultExportIsTheBetterModel_data()
+    {
+        QTest::addColumn<Settings>("settings");
+        QTest::addColumn<QString>("file");
+        QTest::newRow("forgotten") << Settings{kCrash} << "before-loss.onnx";
+        QTest::newRow("learned more") << Settings{"workers.count=4",
+                                                  R"(faults=[{"at_s": 2.01, "kind": "crash", "workers": [3]}])"}
+                                      << "model.onnx";
+        QTest::newRow("no loss") << Settings{"stop.seconds=10"} << "model.onnx";
+    }
+
+    void theDefaultExportIsTheBetterModel()
+    {
+        QFETCH(Settings, settings);
+        QFETCH(QString, file);
+        const QString run = QTest::currentDataTag();
+        finishedRun(settings, {.folder = path(run)});
+        const std::vector<LocalizedText> notes = *exportFolder(path(run), path(run + ".onnx"));
+        QVERIFY(test::asStoredModel(path(run + ".onnx")) == contentOf(path(run + "/" + file)));
+        QCOMPARE(notes.size(), file == "model.onnx" ? 0U : 1U);
+    }
+
+    void theDefaultExportCanBeTheBestModelOnTheValidationSet()
+    {
+        const QScopedValueRollback withValidationSet(m_data, DatasetPtr());
+        for (const std::string protocol : {"gosgd", "isolated"}) {
+            const char* poison =
+                R"(faults=[{"at_s": 20, "kind": "corrupt", "mode": "label-flip", "workers": [0, 1, 2]}])";
+            const std::string folder = path(QString::fromStdString(protocol));
+            finishedRun({"protocol.id=" + protocol, "dataset.split.validation_share=0.1", "stop.seconds=40", poison},
+                        {.folder = folder});
+            QVERIFY(exportFolder(folder, folder + ".onnx"));
+            QVERIFY(test::asStoredModel(folder + ".onnx") == contentOf(folder + "/best.onnx"));
+        }
+    }
+
+    /// With every test label wrong, the model that has forgotten looks best on the test set.
+    void theTestSetDoesNotChooseTheExport()
+    {
+        finishedRun({"stop.seconds=1"});
+        const DatasetPtr honest = m_data;
+        auto mislabeled = std::make_shared<Dataset>(*honest);
+        for (std::uint16_t& label : mislabeled->test.labels) {
+            label = std::uint16_t(std::size_t(label + 1) % honest->classNames.size());
+        }
+        m_data = mislabeled;
+        const Summary summary = finishedRun({kCrash})->wait();
+        m_data = honest;
+        QCOMPARE(summary.defaultModel, KeptModel::beforeLoss);
+        QCOMPARE(summary.beforeLoss->timeS, 30.0);
+    }
+
+    void theOutputModelWaitsForAWorkerThatIsBrieflyAway()
+    {
+        const auto averagedWorkers = [this](const char* crash) {
+            return finishedRun(
+                       {"stop.seconds=20", std::format(R"(faults=[{{"kind": "crash", "workers": [2], {}}}])", crash)})
+                ->wait()
+                .averagedWorkers;
+        };
+        QCOMPARE(averagedWorkers(R"("at_s": 19, "for_s": 5)"), 3);
+        QCOMPARE(averagedWorkers(R"("at_s": 19)"), 2);
+        QCOMPARE(averagedWorkers(R"("at_s": 10, "for_s": 12)"), 2);  // Its model is stale.
+    }
+
+    void aRunThatEndsWithAllPcsOffHasTheScoreOfTheLastOnes()
+    {
+        const char* early = R"({"at_s": 5, "kind": "crash", "workers": [2]})";
+        const auto ended = finishedRun({"stop.seconds=19", std::format("faults=[{}]", early)});
+        const auto off = finishedRun(
+            {"stop.seconds=20",
+             std::format(R"(faults=[{}, {{"at_s": 19.000001, "kind": "crash", "workers": [0, 1], "for_s": 5}}])",
+                         early)});
+        QCOMPARE(off->wait().score.value(), ended->wait().score.value());
+        QVERIFY(off->trainedModel({})->network.parameters == ended->trainedModel({})->network.parameters);
     }
 
     void aSiteThatIsStillGivenUpAtTheEndIsLost()

@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <format>
 #include <tuple>
 
 namespace test_random_faults {
@@ -23,6 +24,11 @@ class TestRandomFaults : public QObject {
 private Q_SLOTS:
     void theyTakeTheirShareOfTheTime_data();
     void theyTakeTheirShareOfTheTime();
+    void aShortRunMeetsTheirShareAtEveryLength_data();
+    void aShortRunMeetsTheirShareAtEveryLength();
+    void shortBusySpellsCostTheirShareOfTheSteps();
+    void theyBeginAndEndWithTheirSetting();
+    void theSilenceGrowsWithTheRoundTrip();
     void theyFollowFromTheSeedAndTheWorker();
     void theLiveClockMeetsTheSameOnes();
     void aShortDropoutDelaysMessagesInOrder_data();
@@ -129,6 +135,84 @@ void TestRandomFaults::theyTakeTheirShareOfTheTime()
     QCOMPARE_LE(rig.group.activeInterventions()->all().size(), std::size_t(3));  // Memory does not grow with them.
 }
 
+void TestRandomFaults::aShortRunMeetsTheirShareAtEveryLength_data()
+{
+    QTest::addColumn<Settings>("settings");
+    QTest::addColumn<double>("share");
+    for (const double share : {0.2, 0.9}) {
+        for (const double lengthS : {0.1, 5.0, 60.0, 86400.0}) {
+            const auto add = [&](const char* name, const std::string& shareKey, const std::string& lengthKey,
+                                 Settings more) {
+                more.append_range(
+                    Settings{std::format("{}={}", shareKey, share), std::format("{}={}", lengthKey, lengthS)});
+                QTest::addRow("%s, %g, %g s", name, share, lengthS) << more << share;
+            };
+            add("dropouts", "network.dropouts", "network.dropout_s", {});
+            add("busy", "pc.busy_share", "pc.busy_s", {"pc.kind=busy"});
+            add("off", "pc.off_share", "pc.off_s", {"pc.kind=switched-off"});
+        }
+    }
+}
+
+void TestRandomFaults::aShortRunMeetsTheirShareAtEveryLength()
+{
+    QFETCH(Settings, settings);
+    QFETCH(double, share);
+    constexpr double kSeconds = 4.0;
+    constexpr int kSeeds = 200;
+    constexpr int kSites = 3;
+    settings.append_range(Settings{"workers.step_ms=2000", "seed=1"});
+    Scenario scenario = walkWith(settings);
+    double sumS = 0.0;
+    for (scenario.seed = 1; scenario.seed <= kSeeds; ++scenario.seed) {
+        SimulatedRig rig(scenario);
+        rig.runTo(kSeconds);
+        for (const Intervention& fault : randomFaultsIn(rig.listener.events)) {
+            sumS += std::min(*fault.forS, kSeconds - fault.atS);
+        }
+    }
+    // This is three standard deviations if each site is down for either all of a run or none of it.
+    QCOMPARE_LT(std::abs(sumS / (kSeconds * kSeeds * kSites) - share), 0.05);
+}
+
+/// A spell must not slow the whole of a step that is longer than it.
+void TestRandomFaults::shortBusySpellsCostTheirShareOfTheSteps()
+{
+    SimulatedRig rig(walkWith({"sites.C.pc=busy", "pc.busy_share=0.5", "pc.busy_s=0.1", "workers.step_ms=1000"}));
+    rig.runTo(1000.0);
+    QCOMPARE_LT(std::abs(double(rig.stepsOf(3)) - 1000.0 * (0.5 + 0.5 / rig.scenario.pc.slowFactor)), 15.0);
+}
+
+void TestRandomFaults::theyBeginAndEndWithTheirSetting()
+{
+    int downDuringIt = 0;
+    for (int seed = 1; seed <= 40; ++seed) {
+        SimulatedRig rig(
+            walkWith({"pc.off_share=0.5", "pc.off_s=3600", "seed=" + std::to_string(seed),
+                      R"(faults=[{"at_s": 1, "kind": "site", "site": "C", "pc": "switched-off", "for_s": 2}])"}));
+        rig.runTo(2.0);
+        downDuringIt += rig.group.isAlive(3) ? 0 : 1;
+        rig.runTo(4.0);
+        QVERIFY(rig.group.isAlive(3));
+    }
+    QCOMPARE_LT(std::abs(downDuringIt - 20), 10);
+}
+
+/// At a latency of 60 ms, cuts of 1.6 and 3.3 s silence real PCs for about 2 and 5.5 s.
+void TestRandomFaults::theSilenceGrowsWithTheRoundTrip()
+{
+    const auto silenceS = [](const char* latencyMs, const char* forS) {
+        SimulatedRig rig(
+            walkWith({std::format("network.latency_ms={}", latencyMs),
+                      std::format(R"(faults=[{{"at_s": 1, "kind": "dropout", "workers": [3], "for_s": {}}}])", forS)}));
+        rig.runTo(1.1);
+        return rig.group.activeInterventions()->silenceBetween(0, 3).untilS - 1.0;
+    };
+    QCOMPARE_LT(std::abs(silenceS("60", "1.6") - 2.0), 0.1);
+    QCOMPARE_LT(std::abs(silenceS("60", "3.3") - 5.5), 0.3);
+    QCOMPARE_LT(silenceS("5", "3.3"), 4.3);
+}
+
 void TestRandomFaults::theyFollowFromTheSeedAndTheWorker()
 {
     const auto faultsOfC = [](Settings settings) {
@@ -176,7 +260,7 @@ void TestRandomFaults::aShortDropoutDelaysMessagesInOrder()
         std::ranges::find_if(delivered, [](const MessageTrace& each) { return each.arrivesS > 2.016; });
     QCOMPARE_LT(firstLate->sentS, 3.0);
     QCOMPARE_GE(firstLate->arrivesS, 3.76);
-    QCOMPARE_LT(firstLate->arrivesS, 3.95);
+    QCOMPARE_LT(firstLate->arrivesS, 4.0);
     QCOMPARE(rig.group.network().totals().lost, std::uint64_t(0));
     for (int worker = 0; worker < 4; ++worker) {
         QCOMPARE(rig.stepsOf(worker), std::uint64_t(60));

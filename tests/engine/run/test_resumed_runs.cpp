@@ -230,8 +230,8 @@ void TestResumedRuns::aNewerCheckpointIsRefusedAndLeftIntact()
     startRun(scenarioFrom(kTraining, {"stop.steps=203"}), {.folder = folder(), .threads = 1})->wait();
     const std::string path = folder() + "/checkpoint/state";
     std::string state = contentOf(path).toStdString();
-    state.resize(state.find("checkpoint of version 5"));
-    state += "checkpoint of version 6";
+    state.resize(state.find("checkpoint of version 6"));
+    state += "checkpoint of version 7";
     const std::uint32_t sum = checksum(state);
     state.append(reinterpret_cast<const char*>(&sum), sizeof(sum));
     QVERIFY(platform::writeFileAtomically(path, state));

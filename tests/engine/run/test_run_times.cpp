@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/checkpoint.h"
+#include "engine/run/checkpoint/checkpoint.h"
 #include "engine/run/time_left.h"
 
 #include <QTest>

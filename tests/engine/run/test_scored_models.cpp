@@ -138,7 +138,7 @@ private Q_SLOTS:
     void everyRunHasAboutFortyEvaluations();
     void manyWorkersAreSampledOnlyDuringTheRun();
     void theAccuracyColumnHasNoGaps();
-    void deadWorkersHaveNoScore();
+    void deadWorkersKeepTheirScore();
     void theConfusionMatrixIsThatOfTheAveragedModel();
     void theFinalAveragingTakesTheFasterWay();
     void centralizedTrainingPaysForTheUpload();
@@ -373,10 +373,10 @@ void TestScoredModels::theAccuracyColumnHasNoGaps()
     QVERIFY(!run.files.records.at(1).metrics.testAccuracy);
 }
 
-void TestScoredModels::deadWorkersHaveNoScore()
+void TestScoredModels::deadWorkersKeepTheirScore()
 {
     const SmallRun run({R"(faults=[{"at_s": 0.6, "kind": "crash", "workers": [0, 1, 2, 3]}])"});
-    QVERIFY(!run.summary.score);
+    QCOMPARE_GT(run.summary.score.value(), 0.0);
     QCOMPARE(run.summary.finalAveraging.bytes, std::uint64_t{0});
 }
 

@@ -84,7 +84,6 @@ public:
         : m_inner(std::move(inner)),
           m_lengths(lengths)
     {}
-    [[nodiscard]] std::size_t flatSize() const override { return m_inner->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_inner->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return m_inner->samplesPerStep(); }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_inner->samplesPerEpoch(); }

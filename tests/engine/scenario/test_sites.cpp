@@ -17,6 +17,8 @@ class TestSites : public QObject {
 private Q_SLOTS:
     void theWorseValueHoldsBetweenTwoSites();
     void aChangeForAllSitesOverridesTheirOwnValuesWhileItLasts();
+    void aSettingForAllSitesReplacesTheirOwnValues();
+    void theUploadLimitsOneDirection();
     void aWorkerWithSeveralSitesHasTheWorst();
     void theServerIsAlwaysOn();
     void aSettingReachesOneValueOfOneSite();
@@ -49,7 +51,7 @@ void TestSites::theWorseValueHoldsBetweenTwoSites()
     QCOMPARE(linkOf(active, 0, 1), (QList{10.0, 20.0, 0.0}));
     QCOMPARE(linkOf(active, 0, 3), (QList{60.0, 100.0, 0.01}));
     QCOMPARE(linkOf(active, 2, 4), (QList{60.0, 20.0, 0.01}));
-    QCOMPARE(linkOf(active, 3, 4), (QList{10.0, 100.0, 0.0}));
+    QCOMPARE(linkOf(active, 3, 4), (QList{0.0, 0.0, 0.0}));  // Within a site, messages bypass its link.
     QCOMPARE(linkOf(active, 1, kServerReplica), (QList{10.0, 20.0, 0.0}));
 }
 
@@ -69,6 +71,29 @@ void TestSites::aChangeForAllSitesOverridesTheirOwnValuesWhileItLasts()
     active.apply(scenario.interventions[2], 3.0);
     QCOMPARE(linkOf(active, 0, 3), (QList{5.0, 100.0, 0.01}));
     QCOMPARE(active.link(0, 4).latencyMs, 60.0);
+}
+
+void TestSites::aSettingForAllSitesReplacesTheirOwnValues()
+{
+    const auto ownValuesAfter = [](const Settings& settings) {
+        return QString::fromStdString(fieldValue(threeSites(settings).scenario(), "sites"));
+    };
+    // The packet loss of all sites is 0 already.
+    QCOMPARE(ownValuesAfter({"network.latency_ms=200", "network.packet_loss=0"}), R"({"No. 2":{"bandwidth_mbps":20}})");
+    QCOMPARE(ownValuesAfter({R"(network={"latency_ms": 5, "bandwidth_mbps": 1})"}), R"({"C":{"packet_loss":0.01}})");
+    QCOMPARE(ownValuesAfter({"sites.C.latency_ms=7", "network.latency_ms=200", "network.bandwidth_mbps=1"}),
+             R"({"C":{"latency_ms":7,"packet_loss":0.01}})");
+    const ScenarioDocument busy = threeSites({"sites.No. 2.pc=busy"});
+    QCOMPARE(conditionsOf(busy.with({"pc.kind=slow"})->scenario(), "No. 2").pc, PcKind::slow);
+    QCOMPARE(conditionsOf(busy.with({"seed=2"})->scenario(), "No. 2").pc, PcKind::busy);
+}
+
+void TestSites::theUploadLimitsOneDirection()
+{
+    const ActiveInterventions active(threeSites({"sites.C.upload_mbps=4"}).scenario(), false);
+    QCOMPARE(active.link(3, 0).bandwidthMbps, 4.0);
+    QCOMPARE(active.link(0, 3).bandwidthMbps, 100.0);
+    QCOMPARE(active.worstSiteLink().bandwidthMbps, 2.0);  // Two workers share it.
 }
 
 void TestSites::aWorkerWithSeveralSitesHasTheWorst()

@@ -276,7 +276,7 @@ void TestStudyFold::theTimeOnANetworkFollowsItsBottleneck()
     MeasuredNetwork uneven{{}, 2, 1.0};
     uneven.sites = {{.name = allSites(reopened.scenario.workers).back().first, .bothWays = {.latencyMs = 800.0}}};
     QCOMPARE(valueOf(setStudyNetwork(path("backbone"), uneven)).network->trainingS, slow);
-    uneven.sites.front().dropouts = 0.25;
+    uneven.sites.front().bothWays.dropouts = 0.25;
     QVERIFY(valueOf(setStudyNetwork(path("backbone"), uneven)).network->trainingS > slow / 0.75);
     const Study withDropouts = studyNamed("backbone");
     QVERIFY(withDropouts.network->measured == uneven);

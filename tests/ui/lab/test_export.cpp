@@ -129,19 +129,15 @@ private Q_SLOTS:
                 contentOf(run->folder + "/model.onnx"));
     }
 
-    void theModelFromBeforeALossIsOfferedIfItIsClearlyBetter()
+    void theModelFromBeforeALossIsExportedIfItIsBetter()
     {
         TinyLab lab;
         const Settings lostFactory = {"clock=simulated", "workers.step_ms=15", "stop.seconds=5",
                                       R"(faults=[{"at_s": 3, "kind": "crash", "workers": [2]}])"};
         const LabRunPtr run = lab.finishedRun(bundledScenario("lab-factories")->with(lostFactory)->scenario());
-        const auto exportChoosing = [&](const QString& button) {
-            QTimer::singleShot(0, this, [button] { user::click(*QApplication::activeModalWidget(), button); });
-            return test::asStoredModel(exportTo(Kind::model, run, lab.path(button + ".onnx")).path.toStdString());
-        };
+        const auto exported = exportTo(Kind::model, run, lab.path("model.onnx"));
         QVERIFY(run->summary->hasWarning(RunWarning::forgetting));
-        QVERIFY(exportChoosing("Model from before the failure") == contentOf(run->folder + "/before-loss.onnx"));
-        QVERIFY(exportChoosing("Final model") == contentOf(run->folder + "/model.onnx"));
+        QVERIFY(test::asStoredModel(exported.path.toStdString()) == contentOf(run->folder + "/before-loss.onnx"));
     }
 
     void anotherReaderFindsWhatTheLabShows_data()

@@ -65,7 +65,7 @@ private Q_SLOTS:
         const LabRunPtr run = lab.finishedRun(TinyLab::training(200));
         InspectDialog dialog(run, nullptr);
         dialog.show();
-        QVERIFY(waitForText(dialog, QStringLiteral("The model that is exported (Averaged model)")));
+        QVERIFY(waitForText(dialog, QStringLiteral("The final model (Averaged model)")));
         QVERIFY(waitForText(dialog, QString::fromStdString(report::runHeadline(run->scenario, *run->summary).str())));
         const auto* classes = user::control<QTableView>(dialog, QStringLiteral("Confusion matrix")).model();
         QCOMPARE(classes->rowCount(), int(run->dataset->classNames.size()));

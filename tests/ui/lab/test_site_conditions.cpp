@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(conditionsOf(next(), "C") == wanted);
         QTRY_VERIFY_WITH_TIMEOUT(now().conditionsOf(2) == wanted, kPatienceMs);
         user::choose(*m_page, "Link", "Overseas");
-        wanted = {100.0, 20.0, 0.005, 0.0, PcKind::slow};
+        wanted = {{.latencyMs = 100.0, .bandwidthMbps = 20.0, .packetLoss = 0.005}, PcKind::slow};
         QVERIFY(conditionsOf(next(), "C") == wanted);
         QTRY_VERIFY_WITH_TIMEOUT(now().conditionsOf(2) == wanted, kPatienceMs);
     }
@@ -157,6 +157,18 @@ private Q_SLOTS:
         m_lab->settings().reset();
         QTRY_COMPARE_WITH_TIMEOUT(now().conditionsOf(2).latencyMs, 60.0, kPatienceMs);
         QCOMPARE(now().conditionsOf(0).latencyMs, 0.0);
+    }
+
+    void anUploadAppliesAtOnceAndAKindOfLinkReplacesIt()
+    {
+        load();
+        start();
+        QCOMPARE(m_lab->settings().setField("network.upload_mbps", "2"), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(now().link(0, 1).bandwidthMbps, 2.0, kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(box("Link").currentIndex(), -1, kPatienceMs);
+        user::choose(*m_page, "Link", "Overseas");
+        QTRY_COMPARE_WITH_TIMEOUT(now().link(0, 1).bandwidthMbps, 20.0, kPatienceMs);
+        QCOMPARE(next().network.uploadMbps, 0.0);
     }
 
     void afterARunAClickOnACardOnlySelectsItsSite()

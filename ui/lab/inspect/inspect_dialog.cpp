@@ -225,7 +225,7 @@ void InspectDialog::showEvaluation(const Evaluation& evaluation)
 {
     const Metric metric = m_run->scenario.evaluation.metric;
     const QString about =
-        tr("The model that is exported (%1): %2.").arg(modelName(), scoreText(scoreOf(evaluation, metric), metric));
+        tr("The final model (%1): %2.").arg(modelName(), scoreText(scoreOf(evaluation, metric), metric));
     const QString axes = tr("Rows: true class. Columns: predicted class.");
     auto* classes = new ClassResults(evaluation, classNamesOfRun(*m_run));
     m_grid->addWidget(makeInspectSection(tr("Results per class"),

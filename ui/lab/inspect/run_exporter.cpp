@@ -5,7 +5,6 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
 #include "engine/report/export/runs_export.h"
-#include "engine/run/metrics/learning_check.h"
 #include "engine/scenario/effective_settings.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
@@ -18,7 +17,6 @@
 
 #include <QDir>
 #include <QMessageBox>
-#include <QPushButton>
 #include <QTemporaryDir>
 #include <QWidget>
 
@@ -129,11 +127,8 @@ void RunExporter::exportModel(const LabRunPtr& run)
         Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
         return;
     }
-    const std::optional<ModelChoice> choice = askForModel(*run);
-    if (!choice) {
-        return;
-    }
-    const std::vector<std::string> sites = RunModel(*run, *choice).sites();
+    const ModelChoice choice{ModelChoice::kDefault};
+    const std::vector<std::string> sites = RunModel(*run, choice).sites();
     const std::optional<std::string> site = askForSite(m_window, tr("At which site will the model be used?"), sites);
     if (!site) {
         return;
@@ -143,7 +138,7 @@ void RunExporter::exportModel(const LabRunPtr& run)
         return;
     }
     // The run may have ended while the dialogs were open.
-    const RunModel model(*run, *choice);
+    const RunModel model(*run, choice);
     start([model, path, site] { return model.save(path.toStdString(), *site); }, path, {run});
 }
 
@@ -168,27 +163,6 @@ void RunExporter::reportOutcome(const QString& path, const Result<std::vector<Lo
         warnings << engineText(note);
     }
     Q_EMIT exported(path, warnings);
-}
-
-/// Asks only if the run had a better model before a loss of workers. Returns nullopt if the user cancels.
-std::optional<ModelChoice> RunExporter::askForModel(const LabRun& run) const
-{
-    if (!run.summary || !run.summary->beforeLoss || !run.summary->hasWarning(RunWarning::forgetting)) {
-        return ModelChoice();
-    }
-    QMessageBox box(QMessageBox::Question, tr("Export the model"), engineText(describeLoss(*run.summary->beforeLoss)),
-                    QMessageBox::NoButton, m_window);
-    const QPushButton* earlier = box.addButton(tr("Model from before the failure"), QMessageBox::AcceptRole);
-    const QPushButton* last = box.addButton(tr("Final model"), QMessageBox::AcceptRole);
-    box.addButton(tr("Cancel"), QMessageBox::RejectRole);
-    box.exec();
-    if (box.clickedButton() == earlier) {
-        return ModelChoice{ModelChoice::kBeforeLoss};
-    }
-    if (box.clickedButton() == last) {
-        return ModelChoice();
-    }
-    return std::nullopt;
 }
 
 QString RunExporter::askForPath(Kind kind, const QString& suggestion) const

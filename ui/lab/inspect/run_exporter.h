@@ -46,7 +46,6 @@ private:
     void exportModel(const std::shared_ptr<const LabRun>& run);
     void start(const std::function<Result<std::vector<LocalizedText>>()>& task, const QString& path,
                const std::vector<std::shared_ptr<const LabRun>>& runs);
-    [[nodiscard]] std::optional<ModelChoice> askForModel(const LabRun& run) const;
     [[nodiscard]] QString askForPath(Kind kind, const QString& suggestion) const;
     void reportOutcome(const QString& path, const Result<std::vector<LocalizedText>>& written);
 

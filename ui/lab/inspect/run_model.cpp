@@ -17,6 +17,7 @@ RunModel::RunModel(const LabRun& run, ModelChoice choice)
     }
     if (m_file.empty()) {
         m_engine = run.engine;
+        m_choice = choice.worker == ModelChoice::kDefault ? ModelChoice() : choice;
     }
 }
 

@@ -204,6 +204,8 @@ std::optional<Intervention> settingIntervention(const Scenario& scenario, const 
         intervention.latencyMs = scenario.network.latencyMs;
     } else if (path == kBandwidthSliderKey) {
         intervention.bandwidthMbps = scenario.network.bandwidthMbps;
+    } else if (path == kUploadKey) {
+        intervention.uploadMbps = scenario.network.uploadMbps;
     } else if (path == kDropoutsSliderKey) {
         intervention.dropouts = scenario.network.dropouts;
     } else if (path == kPcKindKey) {
@@ -214,30 +216,11 @@ std::optional<Intervention> settingIntervention(const Scenario& scenario, const 
     return intervention;
 }
 
-Settings settingsThatFollow(Scenario scenario, const Intervention& change)
-{
-    if (change.kind != InterventionKind::network || scenario.sites.empty()) {
-        return {};
-    }
-    const auto follow = [](auto& own, const auto& ofAll) {
-        if (ofAll) {
-            own.reset();
-        }
-    };
-    for (auto& [site, own] : scenario.sites) {
-        for (const LinkField& field : linkFields()) {
-            follow(own.*field.change, change.*field.change);
-        }
-        follow(own.pc, change.pc);
-    }
-    return {"sites=" + fieldValue(scenario, "sites")};
-}
-
 std::vector<Intervention> settingInterventions(const Scenario& before, const Scenario& after)
 {
     std::vector<Intervention> changes;
     for (const char* key : {kProbabilitySliderKey, kPacketLossSliderKey, kLossSliderKey, kLatencySliderKey,
-                            kBandwidthSliderKey, kDropoutsSliderKey, kPcKindKey}) {
+                            kBandwidthSliderKey, kUploadKey, kDropoutsSliderKey, kPcKindKey}) {
         const Intervention change = *settingIntervention(after, key);
         const bool isMissing =
             change.kind == InterventionKind::probability &&

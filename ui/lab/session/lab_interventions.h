@@ -21,14 +21,13 @@ inline constexpr auto kPacketLossSliderKey = "network.packet_loss";
 inline constexpr auto kLossSliderKey = "network.loss";
 inline constexpr auto kLatencySliderKey = "network.latency_ms";
 inline constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
+inline constexpr auto kUploadKey = "network.upload_mbps";
 inline constexpr auto kDropoutsSliderKey = "network.dropouts";
 inline constexpr auto kPcKindKey = "pc.kind";
 
 /// Returns the intervention that gives a run the value that \p scenario has for the key \p path, or nullopt if the key
 /// cannot change during a run.
 std::optional<Intervention> settingIntervention(const Scenario& scenario, const std::string& path);
-/// Returns the settings that make the sites of \p scenario give up their own values where \p change has one for all.
-Settings settingsThatFollow(Scenario scenario, const Intervention& change);
 /// Returns the interventions that take a run from the settings \p before to those \p after, as far as that is possible.
 std::vector<Intervention> settingInterventions(const Scenario& before, const Scenario& after);
 

@@ -47,7 +47,7 @@ std::string settingOf(const Scenario& scenario, const std::string& key)
 /// Returns the settings that give \p site the values that are set in \p values; see LabSettings::setConditions().
 Settings conditionSettings(Scenario scenario, const std::string& site, const SiteSpec& values)
 {
-    Settings settings = settingsThatFollow(scenario, changeOfSite(site, values));
+    Settings settings;
     const auto take = [&](auto member, auto& ofAllSites, const std::string& key) {
         const auto& value = values.*member;
         if (value && site.empty()) {
@@ -205,9 +205,6 @@ Result<LabSettings::State> LabSettings::withKey(const std::string& path, const s
     GOSSIP_TRY_ASSIGN(next.document, withField(document(), path, json));
     if (path == kWorkerCountKey) {
         return withWorkers(next.document.scenario().workers.count);
-    }
-    if (const std::optional<Intervention> change = settingIntervention(next.document.scenario(), path)) {
-        GOSSIP_TRY_ASSIGN(next.document, next.document.with(settingsThatFollow(scenario(), *change)));
     }
     return next;
 }

@@ -55,9 +55,14 @@ const UnchangedExample& unchangedExampleOf(const Scenario& scenario)
 /// Returns true for a key that another part of a run's label covers.
 bool hasOwnPartInLabel(const std::string& key)
 {
-    static const std::set<std::string> keys = {
-        "protocol.id",      "faults", "network.latency_ms", "network.packet_loss", "network.bandwidth_mbps",
-        "network.dropouts", "pc.kind"};
+    static const std::set<std::string> keys = {"protocol.id",
+                                               "faults",
+                                               "network.latency_ms",
+                                               "network.packet_loss",
+                                               "network.bandwidth_mbps",
+                                               "network.upload_mbps",
+                                               "network.dropouts",
+                                               "pc.kind"};
     return keys.contains(key) || key.starts_with(kSiteSettingPrefix);
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/core/spec/site_conditions.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/report_format.h"
 #include "engine/report/run_result.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -172,6 +173,13 @@ QString RunTexts::lossShare(double share)
     return withLocalPercentSigns(numberText(100.0 * share, 2) + QStringLiteral(" %"));
 }
 
+QString RunTexts::upload(double mbps)
+{
+    Intervention change;
+    change.uploadMbps = mbps;
+    return engineText(report::linkSettingsText(change));
+}
+
 QString RunTexts::network(const Scenario& scenario)
 {
     const NetworkSpec& links = scenario.network;
@@ -184,6 +192,9 @@ QString RunTexts::network(const Scenario& scenario)
     }
     if (links.bandwidthMbps > 0.0) {
         parts << bandwidth(links.bandwidthMbps).replace(u' ', QChar::Nbsp);  // The line often breaks here.
+    }
+    if (links.uploadMbps > 0.0) {
+        parts << upload(links.uploadMbps);
     }
     return parts.join(tr(", ", "between the differences of a run"));
 }
@@ -240,6 +251,9 @@ QString RunTexts::changedConditions(const Intervention& change)
     QStringList words = changedLinkWords(change);
     if (change.loss) {
         words << droppedMessages(*change.loss);
+    }
+    if (change.uploadMbps > 0.0 || (change.uploadMbps && words.isEmpty())) {
+        words << upload(*change.uploadMbps);
     }
     const SiteConditions conditions{{.dropouts = change.dropouts.value_or(0.0)}, change.pc.value_or(PcKind::alwaysOn)};
     SiteConditions unmentioned;

@@ -74,6 +74,7 @@ public:
     static QString workerCount(int count);
     static QString latency(double milliseconds);
     static QString bandwidth(double mbps);
+    static QString upload(double mbps);
     static QString lossShare(double share);
 
 private:

@@ -21,7 +21,7 @@ PairExchange::Header pairHeaderOf(const Message& message)
 
 void PairExchange::offer(Worker& worker, int to)
 {
-    if (mayStillBeAnswered(worker) || !worker.linkIsFree()) {
+    if (mayStillBeAnswered(worker) || !worker.linkIsFreeTo(to)) {
         return;
     }
     // The silence of an unreachable partner says nothing about response times, so it does not extend the lifetime.

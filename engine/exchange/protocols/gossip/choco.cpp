@@ -57,7 +57,7 @@ public:
                  .onlyFor = {"top-k"}});
         }
 
-        /// Returns the size of a compressed difference on the wire. Padding is never sent.
+        /// Returns the size of a compressed difference on the wire.
         [[nodiscard]] std::size_t messageBytes(std::size_t parameterCount) const
         {
             constexpr std::size_t kTopKEntryBytes = sizeof(float) + sizeof(std::uint32_t);  // A value and its index.

@@ -33,7 +33,7 @@ void GoSgd::afterStep(Worker& worker)
 std::optional<int> GoSgd::nextReceiver(Worker& worker, double probability)
 {
     const std::optional<int> to = randomNeighbor(worker, probability);
-    if (!to || !worker.linkIsFree()) {
+    if (!to || !worker.linkIsFreeTo(*to)) {
         return std::nullopt;
     }
     return to;

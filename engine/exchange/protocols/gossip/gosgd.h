@@ -15,7 +15,7 @@ namespace gossip {
 /// observations (see AdaptiveProbability).
 ///
 /// Pending messages are merged by weight on arrival (Σw and Σw·x unchanged), so the inbox holds at most one model.
-/// While the sender's link is busy (Worker::linkIsFree()), nothing is pushed and the sender keeps its full weight.
+/// While the sender's link is busy (Worker::linkIsFreeTo()), nothing is pushed and the sender keeps its full weight.
 class GoSgd : public Protocol {
 public:
     using Options = AdaptiveProbability::Options;

@@ -47,7 +47,7 @@ public:
     void afterStep(Worker& worker) override
     {
         const std::optional<int> to = randomNeighbor(worker, m_probability);
-        if (to && worker.linkIsFree()) {
+        if (to && worker.linkIsFreeTo(*to)) {
             worker.send({.to = *to, .values = worker.parameters()});
         }
     }

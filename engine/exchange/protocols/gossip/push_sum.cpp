@@ -169,7 +169,7 @@ void PushSum::pushToNextPeer(Worker& worker)
     }
     // Without a timeout, the receiver would wait forever for a skipped push. Otherwise skipping is harmless, because
     // the sender keeps the weight.
-    const bool shouldSend = waitsForever(worker) || (worker.canReach(to) && worker.linkIsFree());
+    const bool shouldSend = waitsForever(worker) || (worker.canReach(to) && worker.linkIsFreeTo(to));
     if (!shouldSend) {
         return;
     }

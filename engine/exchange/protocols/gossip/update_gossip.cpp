@@ -118,8 +118,6 @@ private:
     void pushModelIfDue(Worker& worker);
     void averageWithModel(Worker& worker, const Message& message);
 
-    void loadVersion4(Archive& archive);
-
     Options m_options;
     std::vector<Peer> m_peers;  ///< By worker number.
     BeatClock m_clock;
@@ -421,22 +419,11 @@ void UpdateGossip::sendState(Worker& worker, int rejoiner)
 
 void UpdateGossip::Header::serialize(Archive& archive)
 {
-    if (archive.predates(5)) {  // The update has no number and no stamp, and is only added to the model.
-        std::uint32_t steps = 0;
-        float stepS = 0.0F;
-        std::uint16_t coveredSteps = 0;
-        archive(steps, steps, stepS, coveredSteps, wantsModels);
-        return;
-    }
     archive(stamp, number, reached, wantsModels);
 }
 
 void UpdateGossip::serialize(Archive& archive)
 {
-    if (archive.predates(5)) {
-        loadVersion4(archive);
-        return;
-    }
     archive(m_clock, m_model);
     archive.parameters(m_residual);
     archive.parameters(m_gradients);
@@ -448,33 +435,6 @@ void UpdateGossip::serialize(Archive& archive)
     archive(m_isWaiting, m_timeouts);
     archive(m_updateCount, m_waitCount, m_missedCount, m_modelsWanted, m_shortBeats, m_pushes);
     archive.bounded(m_pushCredit, 0.0, 2.0);
-}
-
-/// Versions 3 and 4 had no beats and no slopes. Their model, residual and repair carry over.
-void UpdateGossip::loadVersion4(Archive& archive)
-{
-    FlatArray model;
-    FlatArray unused;
-    for (FlatArray* array : {&model, &m_residual, &unused, &unused}) {
-        archive.parameters(*array);
-    }
-    archive.require(model.empty() || !m_residual.empty());
-    m_model.reset(model);
-    m_gradients.assign(model.size(), 0.0F);
-    std::uint32_t count = 0;
-    for (Peer& peer : m_peers) {
-        archive(count, count, count, count, peer.newest.wantsModels);
-    }
-    for (int runningMean = 0; runningMean < 3; ++runningMean) {
-        double value = 0.0;
-        std::uint8_t samples = 0;
-        archive(value, samples);
-    }
-    archive(count, count, m_pushes, m_modelsWanted);
-    double steppedS = 0.0;
-    archive.seconds(steppedS);
-    m_clock.start(steppedS);
-    archive.bounded(m_pushCredit, 0.0, 1.0);
 }
 
 }  // namespace
@@ -507,7 +467,7 @@ ProtocolEntry updateGossipEntry()
          .source = "after Wang et al. 2024, arXiv 2405.16966; Demers et al. 1987",
          .followsTopology = false,
          .reliable = true,
-         .sendsFragments = true},
+         .sharesOneModel = true},
         traffic);
     entry.adaptScenario = [](Scenario& scenario) {
         // In the averaging workload the workers start apart, and updates alone would never bring them together.

@@ -214,9 +214,6 @@ public:
         if (m_weight) {
             archive.bounded(*m_weight, 0.0, kMaxWeight);
         }
-        if (archive.predates(4)) {
-            archive.section("work of the rule");
-        }
         serializeBudget(archive);
         archive(m_gotMessages, m_changedModel);
         setVectorSize(archive.arrayPool().arraySize());
@@ -555,7 +552,7 @@ private:
         const auto isReceiver = [to](int neighbor) { return to == neighbor; };
         if (!isReply && std::none_of(all.begin(), all.end(), isReceiver)) {
             fail(GOSSIP_TEXT("Worker %1 cannot send to %2, which is not one of its neighbors(). Ids start at 0."),
-                 {std::to_string(worker.id()), displayText(*this, 1, 0)});
+                 {std::to_string(worker.id()), displayText(*this, 1)});
         }
         return int(to);
     }
@@ -635,14 +632,13 @@ private:
             return 0;
         }
         --m_linesLeft;
-        const std::size_t parameters = m_worker != nullptr ? m_worker->run().parameterCount : 0;
         std::string line;
         constexpr std::size_t kMaxBytes = 4 * kMaxPrintedCharacters;  // UTF-8 takes up to four bytes per character.
         for (int at = 1; at <= lua_gettop(lua()) && line.size() < kMaxBytes; ++at) {
             if (at > 1) {
                 line += ' ';
             }
-            line += displayText(*this, at, parameters);
+            line += displayText(*this, at);
         }
         m_lines.push_back(truncateForDisplay(line, kMaxPrintedCharacters));
         showLines();

@@ -308,28 +308,28 @@ int listLength(Sandbox& sandbox)
 constexpr int kPrintedDigits = 6;
 
 /// Returns the first few elements in parentheses.
-std::string briefVectorText(std::span<const float> values, std::size_t parameters)
+std::string briefVectorText(std::span<const float> values)
 {
     constexpr std::size_t kShownElements = 3;
     std::string text;
-    for (const float value : values.first(std::min(parameters, kShownElements))) {
+    for (const float value : values.first(std::min(values.size(), kShownElements))) {
         if (!text.empty()) {
             text += ", ";
         }
         text += formatSignificant(double(value), kPrintedDigits);
     }
-    if (parameters > kShownElements) {
+    if (values.size() > kShownElements) {
         text += ", …";
     }
     return "(" + text + ")";
 }
 
 /// Returns the text of a value, but not of the entries of a table.
-std::string briefText(Sandbox& sandbox, int at, std::size_t parameters)
+std::string briefText(Sandbox& sandbox, int at)
 {
     lua_State* lua = sandbox.lua();
     if (isVector(lua, at)) {
-        return briefVectorText(vectorAt(sandbox, at, ""), parameters);
+        return briefVectorText(vectorAt(sandbox, at, ""));
     }
     switch (lua_type(lua, at)) {
     case LUA_TNUMBER:
@@ -564,11 +564,11 @@ bool isData(lua_State* lua, int at)
     return !lua_isfunction(lua, at) && (lua_isuserdata(lua, at) == 0 || isVector(lua, at));
 }
 
-std::string displayText(Sandbox& sandbox, int at, std::size_t parameters)
+std::string displayText(Sandbox& sandbox, int at)
 {
     lua_State* lua = sandbox.lua();
     if (!lua_istable(lua, at)) {
-        return briefText(sandbox, at, parameters);
+        return briefText(sandbox, at);
     }
     const std::vector<Scalar> keys = sortedKeys(sandbox, at);
     sandbox.spend(std::int64_t(keys.size()));
@@ -578,9 +578,9 @@ std::string displayText(Sandbox& sandbox, int at, std::size_t parameters)
             text += ", ";
         }
         pushScalar(lua, keys[i]);
-        text += "[" + briefText(sandbox, -1, parameters) + "] = ";
+        text += "[" + briefText(sandbox, -1) + "] = ";
         lua_rawget(lua, at);
-        text += briefText(sandbox, -1, parameters);
+        text += briefText(sandbox, -1);
         lua_pop(lua, 1);
     }
     return "{" + text + "}";

@@ -29,8 +29,7 @@ void pushVector(Sandbox& sandbox, std::span<const float> values);
 bool isData(lua_State* lua, int at);
 
 /// Returns the value as `print` shows it.
-/// \param parameters  The length of a vector without its padding.
-std::string displayText(Sandbox& sandbox, int at, std::size_t parameters);
+std::string displayText(Sandbox& sandbox, int at);
 
 /// Saves the table on top of the stack with all that it contains, or loads into it. What was shared stays shared.
 /// Saving fails if anything is not data.

@@ -129,7 +129,7 @@ ProtocolEntry allReduceEntry()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::allReduce,
-         .sendsFragments = true},
+         .sharesOneModel = true},
         traffic);
     entry.adaptScenario = [](Scenario& scenario) {
         // All-reduce is the exact reference. Sparse broadcast is its compressed counterpart.

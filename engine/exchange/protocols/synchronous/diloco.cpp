@@ -110,7 +110,7 @@ ProtocolEntry dilocoEntry()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,
-         .sendsFragments = true},
+         .sharesOneModel = true},
         traffic);
 }
 

@@ -147,7 +147,7 @@ ProtocolEntry gossipPgaEntry()
          .barrier = true,
          .mixing = MixingModel::neighborsInPart,
          .needsFixedLinks = true,
-         .sendsFragments = true},
+         .sharesOneModel = true},
         traffic);
 }
 

@@ -47,7 +47,7 @@ ProtocolEntry localSgdEntry()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,
-         .sendsFragments = true},
+         .sharesOneModel = true},
         traffic);
 }
 

@@ -390,7 +390,7 @@ ProtocolEntry sparseBroadcastEntry()
          .followsTopology = false,
          .reliable = true,
          .family = ProtocolFamily::allReduce,
-         .sendsFragments = true},
+         .sharesOneModel = true},
         traffic);
     // The updates have their own code, and a worker that catches up needs the exact model.
     entry.adaptScenario = [](Scenario& scenario) { scenario.network.compression = Compression::none; };

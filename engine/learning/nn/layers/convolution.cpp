@@ -54,11 +54,9 @@ Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
         return forwardTraining(builder, src);
     }
     const ProductShape shape = sizes(src);
-    const Layout dst = anyLayout(shape.dst);
-    // Keep the weight layout of the training pass unless it has no optimized implementation.
-    const auto descriptor = convolutionForward(builder.engine(), shape, Pass::inference, m_relu,
-                                               {{anyLayout(shape.src), m_parameters.weights.layout, dst},
-                                                {anyLayout(shape.src), anyLayout(shape.weights), dst}});
+    const auto descriptor =
+        convolutionForward(builder.engine(), shape, Pass::inference, m_relu,
+                           {{anyLayout(shape.src), anyLayout(shape.weights), anyLayout(shape.dst)}});
     builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
     return appendProductForward<dnnl::convolution_forward>(builder, descriptor,
                                                            builder.reordered(src, descriptor.src_desc()), m_parameters);
@@ -70,9 +68,9 @@ Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
     m_forward = convolutionForward(builder.engine(), m_sizes, Pass::training, m_relu,
                                    {{anyLayout(m_sizes.src), anyLayout(m_sizes.weights), anyLayout(m_sizes.dst)}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
-    m_parameters.weights = m_table.add(m_shape.parameters[0], m_forward.weights_desc());
+    m_parameters.weights = m_table.add(m_shape.parameters[0]);
     if (!m_sizes.bias.empty()) {
-        m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
+        m_parameters.bias = m_table.add(m_shape.parameters[1]);
     }
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());

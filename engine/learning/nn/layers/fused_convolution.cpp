@@ -3,6 +3,7 @@
 
 #include "engine/learning/nn/kernels/convolution_backward.h"
 #include "engine/learning/nn/kernels/convolution_forward.h"
+#include "engine/learning/nn/kernels/interleaving.h"
 
 #include <algorithm>
 
@@ -13,6 +14,43 @@ std::optional<MemoryLocation> locationIfAny(const Tensor& tensor)
 {
     return tensor.isEmpty() ? std::nullopt : std::optional(tensor.location);
 }
+
+/// Copies the plain weights into the blocks of filters that the kernels read, or their gradient back out of such
+/// blocks.
+class WeightBlocking final : public Kernel {
+public:
+    WeightBlocking(const ConvolutionSizes& sizes, const MemoryLocation& plain, const MemoryLocation& blocked)
+        : m_interleaving{sizes.convOut.kernels.lanes, {}},
+          m_filters(std::size_t(sizes.convOut.channels)),
+          m_plain(plain),
+          m_blocked(blocked)
+    {
+        const auto channels = std::size_t(sizes.in.channels);
+        for (std::size_t channel = 0; channel < channels; ++channel) {
+            for (std::size_t tap = 0; tap < sizes.taps(); ++tap) {
+                m_interleaving.places.push_back(std::uint32_t((tap * channels + channel) * m_interleaving.lanes));
+            }
+        }
+    }
+
+    void run(Frame& frame) const override
+    {
+        for (std::size_t filter = 0; filter < m_filters; filter += m_interleaving.lanes) {
+            const std::size_t offset = filter * m_interleaving.places.size();
+            if (m_plain.region == MemoryRegion::gradient) {
+                m_interleaving.toRows(frame.at(m_blocked) + offset, frame.at(m_plain) + offset, m_filters - filter);
+            } else {
+                m_interleaving.toVectors(frame.at(m_plain) + offset, m_filters - filter, frame.at(m_blocked) + offset);
+            }
+        }
+    }
+
+private:
+    Interleaving m_interleaving;
+    std::size_t m_filters;
+    MemoryLocation m_plain;
+    MemoryLocation m_blocked;
+};
 
 struct ForwardLocations {
     MemoryLocation src, weights;
@@ -72,10 +110,11 @@ private:
 class BackwardPrologue final : public Kernel {
 public:
     BackwardPrologue(const ConvolutionSizes& sizes, const BackwardLocations& locations, const MemoryLocation& dst,
-                     const std::optional<MemoryLocation>& diffBias)
+                     const MemoryLocation& biasSums, const std::optional<MemoryLocation>& diffBias)
         : m_sizes(sizes),
           m_locations(locations),
           m_dst(dst),
+          m_biasSums(biasSums),
           m_diffBias(diffBias)
     {}
 
@@ -85,11 +124,9 @@ public:
         const std::size_t n = out.kernels.lanes;
         const auto blocks = std::size_t(out.blocks());
         std::fill_n(frame.at(m_locations.diffWeights), blocks * m_sizes.terms() * n, 0.0F);
-        if (m_diffBias) {
-            // Whole vectors may reach past the last bias. That is safe, because ParameterTable pads every tensor to a
-            // cache line.
-            std::fill_n(frame.at(*m_diffBias), blocks * n, 0.0F);
-        }
+        // Whole vectors may reach past the last bias, so they are summed outside the gradient array.
+        float* const sums = frame.at(m_biasSums);
+        std::fill_n(sums, blocks * n, 0.0F);
         for (std::size_t image = 0; image < std::size_t(m_sizes.images); ++image) {
             float* diff = frame.at(m_locations.diffDst) + image * out.imageFloats();
             if (m_sizes.relu) {
@@ -99,9 +136,11 @@ public:
                 continue;
             }
             for (std::size_t b = 0; b < blocks; ++b) {
-                out.kernels.sumVectors(std::size_t(out.pixels()), out.lanes, diff + b * out.block,
-                                       frame.at(*m_diffBias) + b * n);
+                out.kernels.sumVectors(std::size_t(out.pixels()), out.lanes, diff + b * out.block, sums + b * n);
             }
+        }
+        if (m_diffBias) {
+            std::copy_n(sums, out.channels, frame.at(*m_diffBias));
         }
     }
 
@@ -109,6 +148,7 @@ private:
     ConvolutionSizes m_sizes;
     BackwardLocations m_locations;
     MemoryLocation m_dst;
+    MemoryLocation m_biasSums;
     std::optional<MemoryLocation> m_diffBias;
 };
 
@@ -147,17 +187,15 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
     const bool isPlain = readsPlain(given);
     const ConvolutionSizes s(m_fused, images, isPlain);
     const Tensor src = isPlain ? given : builder.reordered(given, s.in.layout(images));
-    const LayerSpec& spec = m_fused.convolution;
     if (builder.isTraining()) {
-        using Tag = dnnl::memory::format_tag;
-        const Dims dims{spec.filters, s.in.channels, spec.kernel, spec.kernel};
-        const Layout weights{dims, dnnl::memory::data_type::f32,
-                             s.convOut.kernels.lanes == 16 ? Tag::Ohwi16o : Tag::Ohwi8o};
-        m_weights = m_table.add(m_fused.shape.parameters[0], weights);
+        m_weights = m_table.add(m_fused.shape.parameters[0]);
         if (m_fused.shape.parameters.size() > 1) {
-            m_bias = m_table.add(m_fused.shape.parameters[1], plainLayout({spec.filters}));
+            m_bias = m_table.add(m_fused.shape.parameters[1]);
         }
     }
+    const Tensor blocked =
+        allocateScratch(builder, std::size_t(s.convOut.blocks()) * s.convOut.kernels.lanes * s.terms());
+    builder.addStep(std::make_shared<WeightBlocking>(s, m_weights.location, blocked.location));
     Tensor dst = builder.allocate(s.out.layout(images));
     const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());
     const bool isWinograd = isWinogradFaster(s);
@@ -171,7 +209,7 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
     }
     builder.addStep(std::make_shared<FusedConvolutionForward>(s, std::move(forwardAlgorithm),
                                                               ForwardLocations{.src = src.location,
-                                                                               .weights = m_weights.location,
+                                                                               .weights = blocked.location,
                                                                                .bias = locationIfAny(m_bias),
                                                                                .dst = dst.location,
                                                                                .argmax = argmax.location,
@@ -183,6 +221,7 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
     builder.recordImplementation(m_name + " forward", isWinograd ? "own, Winograd" : "own");
     if (builder.isTraining()) {
         m_src = src;
+        m_blocked = blocked;
         m_dst = s.relu ? dst : Tensor();
         m_argmax = argmax;
     }
@@ -195,20 +234,24 @@ Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, 
     const ConvolutionSizes s(m_fused, images, readsPlain(m_src));
     const Tensor diffDst = builder.reordered(given, s.out.layout(images));
     Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(images)) : Tensor();
+    const Tensor diffBlocked = builder.allocate(m_blocked.layout);
     const BackwardLocations locations{.src = m_src.location,
-                                      .weights = m_weights.location,
+                                      .weights = m_blocked.location,
                                       .argmax = m_argmax.location,
                                       .diffDst = diffDst.location,
-                                      .diffWeights = gradientOf(m_weights).location,
+                                      .diffWeights = diffBlocked.location,
                                       .diffSrc = locationIfAny(diffSrc)};
-    builder.addStep(
-        std::make_shared<BackwardPrologue>(s, locations, m_dst.location, locationIfAny(gradientOf(m_bias))));
+    const Tensor biasSums = allocateScratch(builder, std::size_t(s.out.blocks()) * s.out.kernels.lanes);
+    builder.addStep(std::make_shared<BackwardPrologue>(s, locations, m_dst.location, biasSums.location,
+                                                       locationIfAny(gradientOf(m_bias))));
     const char* const implementation = appendFastestBackward(builder, s, locations);
+    builder.addStep(std::make_shared<WeightBlocking>(s, gradientOf(m_weights).location, diffBlocked.location));
     builder.recordImplementation(m_name + " backward weights", implementation);
     if (wantsDiffSrc) {
         builder.recordImplementation(m_name + " backward data", implementation);
     }
     m_src = {};
+    m_blocked = {};
     m_dst = {};
     m_argmax = {};
     return diffSrc;

@@ -43,8 +43,9 @@ private:
     Tensor m_bias;  ///< empty if the shape lists no bias
     // Tensors of the training pass that backward() needs.
     Tensor m_src;
-    Tensor m_dst;     ///< empty without ReLU
-    Tensor m_argmax;  ///< empty without pooling
+    Tensor m_blocked;  ///< the weights in the layout of the kernels
+    Tensor m_dst;      ///< empty without ReLU
+    Tensor m_argmax;   ///< empty without pooling
 };
 
 }  // namespace gossip::nn

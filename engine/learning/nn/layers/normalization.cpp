@@ -238,8 +238,8 @@ public:
             fillsVectors ? given : builder.reordered(given, {dims, Type::f32, dnnl::memory::format_tag::nChw8c});
         const Tensor statistics = allocateScratch<GroupStatistics>(builder, std::size_t(dims[0] * m_groups));
         if (builder.isTraining()) {
-            m_weight = m_table.add(m_shape.parameters[0], plainLayout({dims[1]}));
-            m_bias = m_table.add(m_shape.parameters[1], plainLayout({dims[1]}));
+            m_weight = m_table.add(m_shape.parameters[0]);
+            m_bias = m_table.add(m_shape.parameters[1]);
             m_src = src;
             m_statistics = statistics;
         }

@@ -31,14 +31,11 @@ struct TrainingRig {
           net(*setup.net)
     {}
 
-    /// Returns the parameters in plain order, because oneDNN may choose another layout for another batch size.
     FlatArray parametersOf(int worker)
     {
         FlatArray flat;
         group.copyParameters(worker, flat);
-        FlatArray plain(net.parameterCount());
-        net.exportPlain(flat, plain);
-        return plain;
+        return flat;
     }
 
     Listener listener;

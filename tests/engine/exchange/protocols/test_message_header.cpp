@@ -29,7 +29,7 @@ std::vector<MessageHeader> readBack(const std::string& protocol, const MessageHe
     message.header = header;
 
     std::vector<MessageHeader> read;
-    const remote::ModelCodec codec(scenario, nullptr);
+    const remote::ModelCodec codec(scenario, std::size_t(scenario.dimension));
     if (const auto received = codec.decodeMessage(codec.encodeHeader(message), nullptr, arrays)) {
         read.push_back(received->header);
     }

@@ -96,30 +96,6 @@ std::vector<float> rowAsSent(const std::vector<double>& row, int compressor, dou
     return sent;
 }
 
-/// A workload whose vectors are stored in padded arrays, like the parameters of a network.
-class PaddedVectors : public WorkFactory {
-public:
-    PaddedVectors(std::size_t numbers, std::size_t floats) : m_numbers(numbers), m_floats(floats) {}
-    [[nodiscard]] std::size_t flatSize() const override { return m_floats; }
-    [[nodiscard]] std::size_t parameterCount() const override { return m_numbers; }
-    [[nodiscard]] int samplesPerStep() const override { return 0; }
-    [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
-    void initialize(int worker, std::span<float> x) const override
-    {
-        std::iota(x.begin(), x.begin() + std::ptrdiff_t(m_numbers), float(worker));
-    }
-    [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int) const override { return std::make_unique<Nothing>(); }
-
-private:
-    struct Nothing : LocalWork {
-        void prepareStep(const StepInput&) override {}
-        float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
-        void apply(std::span<float>) override {}
-    };
-    std::size_t m_numbers;
-    std::size_t m_floats;
-};
-
 void addTopologies()
 {
     QTest::addColumn<QString>("topology");
@@ -142,8 +118,6 @@ private Q_SLOTS:
     void gossipPgaOfPeriodOneIsAllReduce();
     void chocoMatchesItsMatrixForm_data();
     void chocoMatchesItsMatrixForm();
-    void chocoNeverSelectsPadding_data();
-    void chocoNeverSelectsPadding();
     void chocoSkipsOnlyTheLateNeighbor();
     void uncompressedChocoEqualsDPsgd_data() { addTopologies(); }
     void uncompressedChocoEqualsDPsgd();
@@ -241,34 +215,6 @@ void TestNeighborProtocols::chocoMatchesItsMatrixForm()
         x = plus(x, plus(product(w, known), known, -1.0), kGamma);  // X ← X + γ (W − I) X̂
         QVERIFY(gap(x, models(rig)) < 1e-4);
     }
-}
-
-void TestNeighborProtocols::chocoNeverSelectsPadding_data()
-{
-    QTest::addColumn<int>("compressor");
-    QTest::addColumn<std::size_t>("payload");  // Bytes of one compressed difference.
-    QTest::newRow("top-k") << 1 << std::size_t(4 * 8);
-    QTest::newRow("int8") << 2 << std::size_t(40 + 4);
-}
-
-void TestNeighborProtocols::chocoNeverSelectsPadding()
-{
-    QFETCH(int, compressor);
-    QFETCH(std::size_t, payload);
-    constexpr int kNodes = 4;
-    Scenario scenario = vectorScenario(Workload::averaging, kNodes, 40, 0.5, 3);
-    scenario.protocol.id = "choco";
-    scenario.protocol.parameters = {{"compressor", double(compressor)}, {"keep", 0.1}};
-    scenario = *checkScenario(scenario);
-    test::Listener listener;
-    test::FullLedger ledger(64);
-    test::SerialScheduler serial({scenario, std::make_shared<PaddedVectors>(40, 64), listener, ledger});
-    serial.round(nullptr);  // The first round sends uncompressed models.
-    const Network::Totals before = serial.group().network().totals();
-    serial.round(nullptr);
-    const Network::Totals after = serial.group().network().totals();
-    QCOMPARE(after.sent - before.sent, std::uint64_t(kNodes * (kNodes - 1)));
-    QCOMPARE((after.payloadBytes - before.payloadBytes) / (after.sent - before.sent), std::uint64_t(payload));
 }
 
 void TestNeighborProtocols::chocoSkipsOnlyTheLateNeighbor()

@@ -23,7 +23,7 @@ namespace {
 /// Returns Σ x over the workers only.
 std::vector<double> sumOfWorkers(const WorkerGroup& group)
 {
-    std::vector<double> sum(group.work().flatSize(), 0.0);
+    std::vector<double> sum(group.work().parameterCount(), 0.0);
     FlatArray x;
     for (int worker = 0; worker < group.workers(); ++worker) {
         group.copyParameters(worker, x);
@@ -216,7 +216,7 @@ void TestPairs::bothPartnersMoveOrNeitherOnTheLiveClock()
     scenario.stop.steps = 2000;
     const std::shared_ptr<const WorkFactory> work = makeWorkFactory(scenario, nullptr, nullptr);
     Listener listener;
-    FullLedger ledger(work->flatSize());
+    FullLedger ledger(work->parameterCount());
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     WorkerGroup& group = live.group();
     const std::vector<double> before = sumOfWorkers(group);

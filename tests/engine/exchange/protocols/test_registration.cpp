@@ -198,7 +198,7 @@ void TestRegistration::invalidMessagesAndReplicasAbort()
         };
     };
     constexpr MessageContent kPart = MessageContent::part;
-    const std::size_t size = SerialRig(scenarioOf("scripted", {}, Workload::averaging, 1)).work->flatSize();
+    const std::size_t size = SerialRig(scenarioOf("scripted", {}, Workload::averaging, 1)).work->parameterCount();
     QVERIFY(!aborts(sendsOneValue({.to = kWorkers - 1, .content = kPart, .offset = size - 1})));
     QVERIFY(aborts(sendsOneValue({.to = kWorkers, .content = kPart})));
     QVERIFY(aborts(sendsOneValue({.to = -1, .content = kPart})));

@@ -43,8 +43,7 @@ struct OneTimeLearning : LocalWork {
 };
 
 struct OneTimeLearningFactory : WorkFactory {
-    [[nodiscard]] std::size_t flatSize() const override { return 4; }
-    [[nodiscard]] std::size_t parameterCount() const override { return flatSize(); }
+    [[nodiscard]] std::size_t parameterCount() const override { return 4; }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
     void initialize(int, std::span<float> x) const override { std::ranges::fill(x, 0.0F); }

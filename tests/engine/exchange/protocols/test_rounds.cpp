@@ -31,7 +31,6 @@ public:
     {
         m_trajectories.resize(std::size_t(scenario.workers.count));
     }
-    [[nodiscard]] std::size_t flatSize() const override { return m_inner->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_inner->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
@@ -78,7 +77,7 @@ Outcome run(const Scenario& scenario, std::size_t steps, double longestS)
     Outcome outcome;
     Listener listener;
     const auto work = std::make_shared<Recorded>(scenario, outcome.trajectories);
-    FullLedger ledger(work->flatSize());
+    FullLedger ledger(work->parameterCount());
     SimulatedScheduler simulated({scenario, work, listener, ledger}, nullptr, {.threads = 1});
     const WorkerGroup& group = simulated.group();
     simulated.start();

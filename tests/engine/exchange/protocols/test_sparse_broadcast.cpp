@@ -248,7 +248,7 @@ private Q_SLOTS:
         scenario.network.latencyMs = 100.0;
         SerialRig rig(scenario);
         rig.serial.round(nullptr);
-        const remote::ModelCodec codec(scenario, nullptr);
+        const remote::ModelCodec codec(scenario, std::size_t(scenario.dimension));
         QVERIFY(rig.serial.inFlight() > 0);
         rig.serial.visitMessagesInFlight([&](const RoutedMessage& sent) {
             const std::string header = codec.encodeHeader(sent);

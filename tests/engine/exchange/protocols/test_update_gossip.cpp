@@ -24,7 +24,6 @@ struct UnitSteps : WorkFactory {
         float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
         void apply(std::span<float> x) override { x[0] += 1.0F; }
     };
-    [[nodiscard]] std::size_t flatSize() const override { return 1; }
     [[nodiscard]] std::size_t parameterCount() const override { return 1; }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }

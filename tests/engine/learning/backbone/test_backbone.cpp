@@ -249,7 +249,7 @@ private Q_SLOTS:
                                    .labelSmoothing = 0.1});
             nn::ExecutionSlot slot(net);
             slot.setPatches(features.train, samples, scaling);
-            FlatArray x(net->flatSize());
+            FlatArray x(net->parameterCount());
             FlatArray gradient(x.size());
             std::ranges::generate(x, [i = 0.0F]() mutable { return 0.1F * std::sin(++i); });
             for (const std::size_t i :

@@ -98,10 +98,9 @@ private:
                 plain.push_back(view.init == gossip::Initialization::ones ? 1.0F + value : value);
             }
         }
-        m_x.resize(m_net->flatSize());
+        m_x.assign_range(plain);
         m_gradient.resize(m_x.size());
         m_velocity.resize(m_x.size());
-        m_net->importPlain(plain, m_x);
         const auto input = gossip::test::fill(m_slot->trainingInput().size(), 101, 1.0);
         std::copy(input.begin(), input.end(), m_slot->trainingInput().begin());
         for (int s = 0; s < m_net->options().batch; ++s) {
@@ -111,9 +110,7 @@ private:
 
     void compareTensors(const char* what, const Floats& flat, const json& expected)
     {
-        std::vector<float> plain(m_net->parameterCount());
-        m_net->exportPlain(flat, plain);
-        std::span<const float> rest = plain;
+        std::span<const float> rest = flat;
         if (expected.size() != m_net->parameters().size()) {
             m_failure += QString("%1 tensors instead of %2; ").arg(m_net->parameters().size()).arg(expected.size());
             return;

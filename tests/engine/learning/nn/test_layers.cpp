@@ -291,12 +291,12 @@ public:
                                    .classWeights = classWeights})),
           m_slot(m_net),
           m_plain(m_net->parameterCount()),
-          m_flat(m_net->flatSize()),
-          m_gradient(m_net->flatSize(), 7.0F)
+          m_flat(m_net->parameterCount()),
+          m_gradient(m_net->parameterCount(), 7.0F)
     {
         m_net->initialize(3, m_flat);
         varyNormalizations(*m_net, m_flat);
-        m_net->exportPlain(m_flat, m_plain);
+        m_plain.assign_range(m_flat);
         const auto input = fill(m_slot.trainingInput().size(), 11, 1.0);
         std::copy(input.begin(), input.end(), m_slot.trainingInput().begin());
         for (int i = 0; i < tested.batch; ++i) {
@@ -305,19 +305,14 @@ public:
     }
 
     double loss() { return double(m_slot.gradient(m_flat, m_gradient, m_labels, {})); }
-    [[nodiscard]] std::vector<float> plainGradient() const
-    {
-        std::vector<float> plain(m_net->parameterCount());
-        m_net->exportPlain(m_gradient, plain);
-        return plain;
-    }
+    [[nodiscard]] std::vector<float> plainGradient() const { return {m_gradient.begin(), m_gradient.end()}; }
     [[nodiscard]] Values input()
     {
         Values values(m_net->options().batch, m_net->options().input);
         std::copy(m_slot.trainingInput().begin(), m_slot.trainingInput().end(), values.v.begin());
         return values;
     }
-    void moveTo(std::span<const float> plain) { m_net->importPlain(plain, m_flat); }
+    void moveTo(std::span<const float> plain) { m_flat.assign_range(plain); }
 
     std::shared_ptr<const nn::Net> m_net;
     nn::ExecutionSlot m_slot;
@@ -344,7 +339,6 @@ private Q_SLOTS:
     void casesAreComputedAsTheyAreNamed();
     void classWeightsAreFactorsOnTheLoss();
     void aClassWeightEqualsDuplicatingSamples();
-    void paddingOfTheGradientIsZero();
     void groupNormalizationSurvivesALargeMean();
     void frozenBatchNormalizationCostsNothing();
     void comparatorRejectsZerosAndDetectsSmallErrors();
@@ -482,17 +476,6 @@ void TestLayers::aClassWeightEqualsDuplicatingSamples()
     const std::vector<float> gradient = copied.plainGradient();
     const QString failure = difference(weighted.plainGradient(), std::vector<double>(gradient.begin(), gradient.end()));
     QVERIFY2(failure.isEmpty(), qPrintable(failure));
-}
-
-void TestLayers::paddingOfTheGradientIsZero()
-{
-    Bench bench(cases().back());  // 20 and 33 channels, 7 classes: partial blocks.
-    bench.loss();                 // The gradient was prefilled with sevens.
-    std::size_t zeros = std::size_t(std::count(bench.m_gradient.begin(), bench.m_gradient.end(), 0.0F));
-    const auto plain = bench.plainGradient();
-    zeros -= std::size_t(std::count(plain.begin(), plain.end(), 0.0F));
-    QVERIFY(bench.m_net->flatSize() > bench.m_net->parameterCount());
-    QCOMPARE(zeros, bench.m_net->flatSize() - bench.m_net->parameterCount());
 }
 
 void TestLayers::groupNormalizationSurvivesALargeMean()

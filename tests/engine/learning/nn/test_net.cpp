@@ -25,13 +25,11 @@ std::shared_ptr<const nn::Net> netOf(const char* id, int batch, const ImageShape
     return *nn::Net::compile({*resolveModel(model, input, 10), input, batch, inferenceBatch});
 }
 
-/// Returns the parameters after initialize(), in the plain (unblocked) layout.
+/// Returns the parameters after initialize().
 std::vector<float> initialPlain(const nn::Net& net, std::uint64_t seed)
 {
-    Floats flat(net.flatSize(), 9.0F);
-    net.initialize(seed, flat);
-    std::vector<float> plain(net.parameterCount());
-    net.exportPlain(flat, plain);
+    std::vector<float> plain(net.parameterCount(), 9.0F);
+    net.initialize(seed, plain);
     return plain;
 }
 
@@ -52,17 +50,15 @@ public:
         std::fill_n(plain.begin() + 2 * kHidden, kHidden, 1.0F);  // hidden biases
         std::fill_n(plain.begin() + 3 * kHidden, kHidden,
                     1.0F / kHidden);  // weights to class 0; those to class 1 stay 0
-        m_x.resize(m_net->flatSize());
-        m_gradient.resize(m_net->flatSize());
-        m_net->importPlain(plain, m_x);
+        m_x.assign_range(plain);
+        m_gradient.resize(m_net->parameterCount());
         m_slot.emplace(m_net);
     }
 
     void draw(const nn::DropoutKey& key)
     {
         m_slot->gradient(m_x, m_gradient, std::vector<std::uint16_t>{1}, key);
-        std::vector<float> plain(m_net->parameterCount());
-        m_net->exportPlain(m_gradient, plain);
+        const Floats& plain = m_gradient;
         hiddenBias.assign(plain.begin() + 2 * kHidden, plain.begin() + 3 * kHidden);
         lastWeight.assign(plain.begin() + 3 * kHidden, plain.begin() + 4 * kHidden);
         lastBias = plain[5 * kHidden];
@@ -93,12 +89,10 @@ class TestNet : public QObject {
 
 private Q_SLOTS:
     void initTestCase() { nn::useOneThread(); }
-    void plainValuesSurviveTheBlockedLayout();
-    void tensorsLieAlignedAndApart();
+    void tensorsFollowEachOtherWithoutGaps();
     void initialValuesDoNotDependOnLayouts();
     void initialValuesFillTheirRange();
     void heWeightsAreNormalAndTheOtherValuesZero();
-    void theLayoutChecksumDoesNotDependOnTheInitialization();
     void globalMaxPoolingPassesOnNaN();
     void slotsGiveTheSameBitsOnAnyThread();
     void inferenceDoesNotDisturbTraining();
@@ -112,21 +106,7 @@ private Q_SLOTS:
     void customConvolutionsAreUsedWithWideSimd();
 };
 
-void TestNet::plainValuesSurviveTheBlockedLayout()
-{
-    const auto net = netOf("easgd-cnn", 3, {3, 28, 28});
-    const std::vector<float> plain = fill(net->parameterCount(), 5, 1.0);
-    Floats flat(net->flatSize(), 3.0F);
-    net->importPlain(plain, flat);
-    std::vector<float> back(plain.size());
-    net->exportPlain(flat, back);
-    QCOMPARE(back, plain);
-    // Padding is zero, so that it does not affect distances and means over flat arrays.
-    const auto used = plain.size() - std::size_t(std::count(plain.begin(), plain.end(), 0.0F));
-    QCOMPARE(flat.size() - std::size_t(std::count(flat.begin(), flat.end(), 0.0F)), used);
-}
-
-void TestNet::tensorsLieAlignedAndApart()
+void TestNet::tensorsFollowEachOtherWithoutGaps()
 {
     const auto net = netOf("lenet5", 4, {1, 28, 28});
     QCOMPARE(net->parameterCount(), std::size_t(61'706));
@@ -137,13 +117,10 @@ void TestNet::tensorsLieAlignedAndApart()
     QCOMPARE(net->parameters()[5].fanIn, 400);
     std::size_t end = 0;
     for (const auto& view : net->parameters()) {
-        QCOMPARE(view.offset % 16, std::size_t(0));
-        QVERIFY(view.offset >= end);
-        QVERIFY(view.storage >= view.count());
-        end = view.offset + view.storage;
+        QCOMPARE(view.offset, end);
+        end += view.count();
     }
-    QVERIFY(net->flatSize() >= end);
-    QCOMPARE(net->flatSize() % 16, std::size_t(0));
+    QCOMPARE(net->parameterCount(), end);
 }
 
 void TestNet::initialValuesDoNotDependOnLayouts()
@@ -197,19 +174,10 @@ void TestNet::heWeightsAreNormalAndTheOtherValuesZero()
     }
 }
 
-void TestNet::theLayoutChecksumDoesNotDependOnTheInitialization()
-{
-    nn::NetOptions options{{convolution(6, 3), linear(4)}, {2, 6, 6}, 2, 2};
-    const std::uint32_t expected = (*nn::Net::compile(options))->layoutChecksum();
-    options.layers[0].init = Initialization::he;
-    options.layers[1].init = Initialization::zeros;
-    QCOMPARE((*nn::Net::compile(options))->layoutChecksum(), expected);
-}
-
 void TestNet::globalMaxPoolingPassesOnNaN()
 {
     const auto net = *nn::Net::compile({{layerOf(LayerKind::globalMaxPool), linear(2)}, {1, 1, 3}, 1, 1});
-    Floats x(net->flatSize());
+    Floats x(net->parameterCount());
     net->initialize(1, x);
     nn::ExecutionSlot slot(net);
     std::ranges::copy(std::vector{1.0F, std::nanf(""), 2.0F}, slot.inferenceInput().begin());
@@ -219,7 +187,7 @@ void TestNet::globalMaxPoolingPassesOnNaN()
 void TestNet::slotsGiveTheSameBitsOnAnyThread()
 {
     const auto net = netOf("easgd-cnn", 5, {3, 28, 28});
-    Floats x(net->flatSize());
+    Floats x(net->parameterCount());
     net->initialize(1, x);
     const std::vector<float> input = fill(5 * 3 * 28 * 28, 3, 1.0);
     const std::vector<std::uint16_t> labels{1, 2, 3, 9, 0};
@@ -240,7 +208,7 @@ void TestNet::slotsGiveTheSameBitsOnAnyThread()
 void TestNet::inferenceDoesNotDisturbTraining()
 {
     const auto net = netOf("lenet5", 3, {1, 28, 28});
-    Floats x(net->flatSize());
+    Floats x(net->parameterCount());
     net->initialize(1, x);
     nn::ExecutionSlot slot(net);
     const std::vector<float> input = fill(slot.trainingInput().size(), 3, 1.0);
@@ -258,7 +226,7 @@ void TestNet::inferenceDoesNotDisturbTraining()
 void TestNet::fewImagesAreInferredAsMany()
 {
     const auto net = netOf("lenet5", 3, {1, 28, 28});
-    Floats x(net->flatSize());
+    Floats x(net->parameterCount());
     net->initialize(1, x);
     nn::ExecutionSlot slot(net);
     const std::vector<float> input = fill(slot.inferenceInput().size(), 3, 1.0);

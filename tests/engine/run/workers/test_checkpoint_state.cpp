@@ -179,7 +179,7 @@ void TestCheckpointState::containersRoundTrip()
     std::optional<int> missing;
     const auto serialize = [&](Archive& archive) {
         archive.boundedSequence(members, 0, 3);
-        archive.paddedOptional(missing, [&](int& value) { archive(value); });
+        archive.optional(missing, [&](int& value) { archive(value); });
     };
     throughBytes(serialize, [&](Archive& in) {
         members = {2};
@@ -396,7 +396,7 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
         const auto departure = again.depart(i % 4, (i + 2) % 4, 500, 0.05);
         QCOMPARE(departure.lost, expected.lost);
         QCOMPARE(departure.lastByteS, expected.lastByteS);
-        QCOMPARE(departure.downlinkS, expected.downlinkS);
+        QCOMPARE(departure.downlink.siteS, expected.downlink.siteS);
         QCOMPARE(again.arrive(i % 4, (i + 2) % 4, departure), network.arrive(i % 4, (i + 2) % 4, expected));
     }
     QCOMPARE(again.totals().sent, network.totals().sent);

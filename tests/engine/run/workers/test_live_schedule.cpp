@@ -82,7 +82,6 @@ private:
 class CountingWorkFactory : public WorkFactory {
 public:
     explicit CountingWorkFactory(ConcurrencyCounter& concurrency) : m_concurrency(concurrency) {}
-    [[nodiscard]] std::size_t flatSize() const override { return 16; }
     [[nodiscard]] std::size_t parameterCount() const override { return 16; }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }

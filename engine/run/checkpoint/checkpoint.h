@@ -5,14 +5,19 @@
 #include "engine/learning/data/fingerprint.h"
 #include "engine/run/folder/run_folder.h"
 #include "engine/run/run_setup.h"
+#include "engine/run/workers/resume_point.h"
 
 #include <chrono>
 #include <functional>
 #include <future>
 #include <memory>
+#include <optional>
 
 /// Saves the state of a run in its folder, and reads it back to resume the run.
 namespace gossip {
+
+/// The major version that last changed what follows the header. See checkpoint_migration.h before you raise it.
+inline constexpr int kCheckpointVersion = 6;
 
 /// Returns the delay until the next checkpoint [s], given that the last one was taken \p lastS after the start (0 if
 /// there was none). A run that is killed early loses at most half of its progress, and no run loses more than
@@ -23,7 +28,7 @@ namespace gossip {
 struct CheckpointHeader {
     std::string scenario;  ///< As JSON, without the location of the data.
     data::DatasetFingerprint fingerprint;
-    std::uint32_t layout = 0;  ///< Checksum of the in-memory parameter layout, or 0 without a network.
+    std::uint32_t layout = 0;  ///< Before version 6, the checksum of the layout of the parameters in memory.
     RunFolder::Marks marks{};  ///< How much of each record file had been written.
     double wallSeconds = 0.0;
     InitialModel initial = {};  ///< Kept so that resuming does not need the file `model.init`.
@@ -57,7 +62,6 @@ private:
     using Steady = std::chrono::steady_clock;
     const RunSetup& m_setup;
     RunFolder* m_folder;
-    std::uint32_t m_layout;
     double m_earlierS;  ///< The real time that the run took before it was resumed.
     Steady::time_point m_started = Steady::now();
     Steady::time_point m_last = m_started;  ///< When the latest checkpoint was taken.
@@ -74,9 +78,13 @@ public:
     /// Returns \p wanted as it was when the run started. It gets the step time that was measured then. It loses the
     /// faults that the user injected during the run, which scenario.json lists but the saved state already contains.
     [[nodiscard]] Result<Scenario> asStarted(Scenario wanted) const;
-    /// Fails unless the scenario, the data and the model layout match those with which the run started. The stop
+    /// Fails unless the scenario and the data match those with which the run started. The stop
     /// limits, the checkpoint interval and the location of the data may differ.
     [[nodiscard]] Result<void> checkCompatible(const RunSetup& setup) const;
+    /// Converts the state for the run \p setup, if it is from an earlier version. resumePoint() then stands for the
+    /// scheduler's part, and archive() begins with the recorder.
+    [[nodiscard]] Result<void> migrate(const RunSetup& setup);
+    [[nodiscard]] const ResumePoint* resumePoint() const { return m_resumePoint ? &*m_resumePoint : nullptr; }
     [[nodiscard]] Archive& archive() { return m_archive; }
     /// Call after loading everything. Fails if the state could not be read correctly.
     [[nodiscard]] Result<void> finishReading();
@@ -90,10 +98,11 @@ private:
     [[nodiscard]] Result<Scenario> savedScenario() const;
 
     std::string m_folder;
-    int m_version = kResultVersion;
+    int m_version = kCheckpointVersion;
     std::string m_bytes;
     Archive m_archive;
     CheckpointHeader m_header;
+    std::optional<ResumePoint> m_resumePoint;
 };
 
 }  // namespace gossip

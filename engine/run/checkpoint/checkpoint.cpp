@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/checkpoint.h"
+#include "engine/run/checkpoint/checkpoint.h"
 
 #include "engine/core/elapsed.h"
 #include "engine/core/platform/files.h"
@@ -7,6 +7,7 @@
 #include "engine/core/spec/import_spec.h"
 #include "engine/core/version.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/checkpoint/checkpoint_migration.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_migration.h"
 #include "engine/run/workers/work.h"
@@ -29,8 +30,7 @@ namespace fs = std::filesystem;
 
 constexpr double kFirstCheckpointS = 2.0;
 
-/// Returns the name of the section that follows the header. Its version must rise whenever the fields after it change,
-/// and Archive::predates() then tells a serialize() which of them an earlier checkpoint lacks.
+/// Returns the name of the section that follows the header.
 std::string formatSection(int version)
 {
     return "checkpoint of version " + std::to_string(version);
@@ -53,10 +53,9 @@ fs::path stateFile(const std::string& folder)
     return fs::path(folder) / "checkpoint" / "state";
 }
 
-/// See CheckpointHeader::layout.
-std::uint32_t layoutOf(const RunSetup& setup)
+Error cannotResume(const std::string& folder, const Error& why)
 {
-    return setup.net ? setup.net->layoutChecksum() : 0;
+    return error(GOSSIP_TEXT("The run in %1 cannot be resumed from its checkpoint: %2"), {folder, why.message});
 }
 
 /// Returns the first key in which two scenarios differ, or "scenario" if no single key shows the difference.
@@ -143,7 +142,6 @@ double checkpointDelayS(double everyS, double lastS)
 Checkpointer::Checkpointer(const RunSetup& setup, RunFolder* folder, double wallSeconds)
     : m_setup(setup),
       m_folder(folder),
-      m_layout(folder ? layoutOf(setup) : 0),
       m_earlierS(wallSeconds)
 {}
 
@@ -165,13 +163,12 @@ std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
     stored.dataset.path.clear();  // The data is identified by its fingerprint.
     CheckpointHeader header{.scenario = toJson(stored),
                             .fingerprint = m_setup.fingerprint,
-                            .layout = m_layout,
                             .marks = m_folder->marks(),
                             .wallSeconds = wallSeconds(),
                             .initial = m_setup.initial};
     Archive archive = Archive::forSaving(m_expectedBytes);
     archive(header);
-    archive.section(formatSection(kResultVersion));
+    archive.section(formatSection(kCheckpointVersion));
     save(archive);
     std::string state = archive.finish();
     m_expectedBytes = state.size() + state.size() / 16;  // The next state may be a little larger.
@@ -212,7 +209,6 @@ Checkpoint::Checkpoint(const std::string& folder, std::string bytes)
 {
     m_archive(m_header);
     m_version = readVersion(m_archive);
-    m_archive.setWriterVersion(m_version);
 }
 
 Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
@@ -226,7 +222,7 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
     if (checkpoint->m_archive.failed()) {
         return checkpoint->finishReading().error();
     }
-    if (checkpoint->m_version > kResultVersion) {
+    if (checkpoint->m_version > kCheckpointVersion) {
         return newerVersionError(folder);
     }
     return checkpoint;
@@ -235,7 +231,7 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
 Result<Scenario> Checkpoint::savedScenario() const
 {
     GOSSIP_TRY_ASSIGN(Scenario saved, parseScenario(m_header.scenario));
-    if (m_version < kResultVersion) {  // The header spells out every timeout.
+    if (m_version < 5) {  // The header spells out every timeout.
         saved.protocol.timeoutS = earlierTimeout(saved.protocol.id, effectiveTimeout(saved.protocol));
     }
     return saved;
@@ -244,10 +240,10 @@ Result<Scenario> Checkpoint::savedScenario() const
 Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
 {
     GOSSIP_TRY_ASSIGN(const Scenario saved, savedScenario());
-    if (!wanted.protocol.timeoutS && m_version < kResultVersion) {  // Its scenario.json left that to the default.
+    if (!wanted.protocol.timeoutS && m_version < 5) {  // Its scenario.json left that to the default.
         wanted.protocol.timeoutS = saved.protocol.timeoutS;
     }
-    if (wanted.network.delivery == Delivery::protocolDefault && m_version < kResultVersion) {
+    if (wanted.network.delivery == Delivery::protocolDefault && m_version < 5) {
         wanted.network.delivery = saved.network.delivery;  // Update gossip did not retransmit by default.
     }
     if (wanted.workers.measureStep) {
@@ -273,12 +269,23 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
             GOSSIP_TEXT("The run in %1 used a different %2; only the stop limits and the data location may change"),
             {m_folder, differingKey(expected, wanted)});
     }
-    GOSSIP_TRY(m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder));
-    if (m_header.layout != layoutOf(setup)) {
-        return error(GOSSIP_TEXT("The run in %1 used a different processor type or oneDNN version, with a different "
-                                 "model layout. Resume it on the original PC, or start a new run."),
-                     {m_folder});
+    return m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder);
+}
+
+Result<void> Checkpoint::migrate(const RunSetup& setup)
+{
+    if (m_version == kCheckpointVersion) {
+        return {};
     }
+    Result<MigratedCheckpoint> migrated =
+        migrateCheckpoint({.state = m_archive.unread(), .version = m_version, .layout = m_header.layout}, setup);
+    if (!migrated) {
+        return cannotResume(m_folder, migrated.error());
+    }
+    m_bytes = std::move(migrated->records);
+    m_archive = Archive::forLoading(m_bytes);
+    m_resumePoint = std::move(migrated->resumePoint);
+    m_archive.setReplicaCount(int(m_resumePoint->replicas.size()));
     return {};
 }
 
@@ -286,8 +293,7 @@ Result<void> Checkpoint::finishReading()
 {
     const Result<void> end = m_archive.end();
     if (!end) {
-        return error(GOSSIP_TEXT("The run in %1 cannot be resumed from its checkpoint: %2"),
-                     {m_folder, end.error().message});
+        return cannotResume(m_folder, end.error());
     }
     return {};
 }
