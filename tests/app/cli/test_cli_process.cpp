@@ -232,9 +232,9 @@ void TestCliProcess::aRunResumesOnAnotherProcessor()
 {
     // The kernels of the two processors block these filters differently.
     const Ended ended = shell(QStringLiteral(
-        "for out in same other; do \"$0\" run small.json --quiet --out $out --set stop.steps=40 "
+        "\"$0\" run small.json --quiet --out same --clock simulated --set stop.steps=40 "
         "--set protocol.id=update-gossip --set 'model={\"layers\": [{\"kind\": \"convolution\", \"filters\": 20, "
-        "\"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}'; done && "
+        "\"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}' && cp -r same other && "
         "\"$0\" run same --resume --quiet --set stop.steps=48 && "
         "ONEDNN_MAX_CPU_ISA=SSE41 \"$0\" run other --resume --quiet --set stop.steps=48"));
     QVERIFY2(ended.code == 0, qPrintable(ended.err));

@@ -115,12 +115,14 @@ class TestStoredStudies : public QObject {
                        const QString& noisyColumn = {}) const
     {
         const QMap<QString, QByteArray> before = filesIn(work.path(interrupted));
-        QCOMPARE(runProgram("cp", {"-r", work.path(interrupted), work.path("older-pc")}).code, 0);
-        const QString page = output(work, {"study", interrupted, "--resume", "--threads", "1"});
-        QCOMPARE(work.cli({"study", "older-pc", "--resume", "--threads", "1"}, {"ONEDNN_MAX_CPU_ISA=SSE41"}).code, 0);
-        QCOMPARE(firstDifference(contentOf(work.path("older-pc/scores.csv")),
-                                 contentOf(work.path(interrupted + "/scores.csv")), noisyColumn),
+        for (const QString set : {"AVX2", "SSE41"}) {
+            QCOMPARE(runProgram("cp", {"-r", work.path(interrupted), work.path(set)}).code, 0);
+            QCOMPARE(work.cli({"study", set, "--resume", "--threads", "1"}, {"ONEDNN_MAX_CPU_ISA=" + set}).code, 0);
+        }
+        QCOMPARE(firstDifference(contentOf(work.path("SSE41/scores.csv")), contentOf(work.path("AVX2/scores.csv")),
+                                 noisyColumn),
                  "");
+        const QString page = output(work, {"study", interrupted, "--resume", "--threads", "1"});
         QVERIFY2(page.contains("sent in all") && !page.contains("(version"), qPrintable(page));
         // The int8 blocks of earlier versions followed the layout of their processor, and so rounded other values.
         QCOMPARE(firstDifference(contentOf(work.path(interrupted + "/scores.csv")),
