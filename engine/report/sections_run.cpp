@@ -10,6 +10,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/random_fault_log.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,15 +45,15 @@ std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
     return spans;
 }
 
-/// ActiveInterventions forgets the random faults that have ended, so they are taken from the events that begin them.
 std::vector<FaultSpan> randomFaultsOf(const RunFiles& run)
 {
-    std::vector<FaultSpan> spans;
+    RandomFaultLog log;
     for (const Event& event : run.events) {
-        if (event.intervention && event.intervention->isRandom && event.phase == Event::Phase::begins) {
-            const Intervention& fault = *event.intervention;
-            spans.push_back({{}, colorRoleOf(fault.kind), fault.atS, fault.atS + fault.forS.value_or(0.0)});
-        }
+        log.add(event);
+    }
+    std::vector<FaultSpan> spans;
+    for (const auto& [kind, fromS, untilS] : log.all()) {
+        spans.push_back({{}, colorRoleOf(kind), fromS, untilS});
     }
     std::ranges::stable_sort(spans, {}, &FaultSpan::from);
     return spans;

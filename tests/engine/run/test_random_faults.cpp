@@ -2,6 +2,7 @@
 // Labels: threads
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/random_fault_log.h"
 #include "tests/support/faults.h"
 #include "tests/support/run_files.h"
 #include "tests/support/simulated_rig.h"
@@ -194,6 +195,15 @@ void TestRandomFaults::theyBeginAndEndWithTheirSetting()
         downDuringIt += rig.group.isAlive(3) ? 0 : 1;
         rig.runTo(4.0);
         QVERIFY(rig.group.isAlive(3));
+
+        RandomFaultLog log;
+        for (const Event& event : rig.listener.events) {
+            log.add(event);
+        }
+        QCOMPARE(log.all().size(), randomFaultsIn(rig.listener.events).size());
+        for (const RandomFaultLog::Fault& fault : log.all()) {
+            QCOMPARE_LE(fault.untilS, 3.0);
+        }
     }
     QCOMPARE_LT(std::abs(downDuringIt - 20), 10);
 }

@@ -142,7 +142,7 @@ std::vector<ChartRange> ChartContents::randomFaults() const
     std::vector<ChartRange> faults;
     if (isSelectedRunDrawn()) {
         const double nowS = m_selected->latest().status.timeS;
-        for (const auto& [fromS, untilS] : m_selected->randomFaults()) {
+        for (const auto& [kind, fromS, untilS] : m_selected->randomFaults().all()) {
             faults.push_back(
                 {positionOf(*m_selected, fromS), positionOf(*m_selected, std::clamp(nowS, fromS, untilS))});
         }

@@ -103,9 +103,7 @@ void MeasuredRun::addEvents(const std::vector<Event>& added)
     for (const Event& event : added) {
         m_outages.update(event);
         m_interventionHistory.add(event);
-        if (event.intervention && event.intervention->isRandom && event.phase == Event::Phase::begins) {
-            m_randomFaults.emplace_back(event.timeS, event.timeS + event.intervention->forS.value_or(0.0));
-        }
+        m_randomFaults.add(event);
         if (event.subject == leader && event.kind == EventKind::nodeSilent) {
             m_latest.isOwnView = true;
             m_hasMissedLeader = true;

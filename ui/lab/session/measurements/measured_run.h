@@ -5,6 +5,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/intervention_history.h"
 #include "engine/run/metrics/outage_tracker.h"
+#include "engine/run/metrics/random_fault_log.h"
 #include "engine/run/metrics/ranking.h"
 #include "engine/run/run.h"
 #include "ui/lab/session/measurements/moment_log.h"
@@ -86,7 +87,7 @@ public:
     [[nodiscard]] const LabCurves& curves() const { return m_curves; }
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
     /// Returns when each random fault has begun, and when it ends.
-    [[nodiscard]] const std::vector<std::pair<double, double>>& randomFaults() const { return m_randomFaults; }
+    [[nodiscard]] const RandomFaultLog& randomFaults() const { return m_randomFaults; }
     /// Returns the past and present interventions, followed by the real outages of other PCs.
     [[nodiscard]] std::vector<InterventionInstance> interventions() const;
     [[nodiscard]] int manualChanges() const { return m_interventionHistory.manualChanges(); }
@@ -132,7 +133,7 @@ private:
     double m_measuredS = -1.0;  ///< The time of the latest record or preview on the curves.
     LabCurves m_curves;
     std::vector<Event> m_events;
-    std::vector<std::pair<double, double>> m_randomFaults;
+    RandomFaultLog m_randomFaults;
     std::map<int, std::deque<Activity>> m_activities;
     std::vector<MessageTrace> m_newMessages;
     TargetAccuracyMonitor m_target;
