@@ -64,6 +64,11 @@ void takeWorse(Link& link, const Link& other)
     link.uploadMbps = upMbps == link.bandwidthMbps ? 0.0 : upMbps;
 }
 
+bool hasSameSpeed(const Link& a, const Link& b)
+{
+    return a.latencyMs == b.latencyMs && a.bandwidthMbps == b.bandwidthMbps && a.packetLoss == b.packetLoss;
+}
+
 double uplinkMbps(const Link& link)
 {
     return link.uploadMbps > 0.0 ? link.uploadMbps : link.bandwidthMbps;

@@ -60,6 +60,8 @@ void changeLink(LinkChange& link, const LinkChange& change);
 /// Gives \p link each value of \p other that is worse.
 void takeWorse(Link& link, const Link& other);
 
+/// Returns true if the links agree in latency, bandwidth and packet loss.
+bool hasSameSpeed(const Link& a, const Link& b);
 /// Returns the bandwidth of the uplink of a site with this \p link [10^6 bit/s], or 0 if it is unlimited.
 double uplinkMbps(const Link& link);
 /// Returns what a message meets on its way from a site with the link \p from to one with the link \p to.

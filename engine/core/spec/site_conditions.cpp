@@ -11,15 +11,10 @@ namespace gossip {
 
 namespace {
 
-bool hasSameLinkSpeed(const Link& a, const Link& b)
-{
-    return a.latencyMs == b.latencyMs && a.bandwidthMbps == b.bandwidthMbps && a.packetLoss == b.packetLoss;
-}
-
 /// Names the kind of the link, or else those of its values that differ from \p usual.
 std::vector<LocalizedText> linkWords(const Link& link, const Link& usual)
 {
-    if (hasSameLinkSpeed(link, usual)) {
+    if (hasSameSpeed(link, usual)) {
         return {};
     }
     if (const LinkKind* kind = linkKindOf(link)) {
@@ -83,7 +78,7 @@ const std::vector<LinkKind>& linkKinds()
 const LinkKind* linkKindOf(const Link& link)
 {
     const auto kind =
-        std::ranges::find_if(linkKinds(), [&](const LinkKind& each) { return hasSameLinkSpeed(each.typical, link); });
+        std::ranges::find_if(linkKinds(), [&](const LinkKind& each) { return hasSameSpeed(each.typical, link); });
     return kind == linkKinds().end() ? nullptr : &*kind;
 }
 

@@ -17,7 +17,7 @@ double onMicrosecond(double seconds)
     return std::round(seconds * 1e6) / 1e6;
 }
 
-/// Returns the kind and the first worker of each random fault that is in force.
+/// Returns the kind and the first worker of each active random fault.
 std::set<std::pair<InterventionKind, int>> randomFaultsIn(const ActiveInterventions& active)
 {
     std::set<std::pair<InterventionKind, int>> faults;
@@ -36,7 +36,7 @@ RandomFaults::RandomFaults(const Scenario& scenario, const ActiveInterventions& 
       m_slowFactor(scenario.pc.slowFactor)
 {
     const PcSpec& pc = scenario.pc;
-    const auto inForce = randomFaultsIn(active);
+    const auto activeFaults = randomFaultsIn(active);
     for (int replica = 0; replica < active.replicaCount(); ++replica) {
         const int first = active.firstOfSite(replica);
         const SiteConditions site = active.conditionsOf(replica);
@@ -48,7 +48,7 @@ RandomFaults::RandomFaults(const Scenario& scenario, const ActiveInterventions& 
                                         site.pc == PcKind::switchedOff ? pc.offShare : 0.0, pc.offS}}) {
             if (replica == first && process.share > 0.0) {
                 process.site = first;
-                process.isActive = inForce.contains({process.kind, first});
+                process.isActive = activeFaults.contains({process.kind, first});
                 m_processes.push_back(process);
                 m_replicasOfSite.try_emplace(first);
             }

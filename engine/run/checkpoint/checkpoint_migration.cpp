@@ -553,12 +553,16 @@ private:
         for (std::size_t left = copyCount(out); left > 0; --left) {
             convertRow();
         }
-        std::uint64_t exchanges = predates(4) ? 0 : next<std::uint64_t>();
-        out(exchanges);
-        for (std::size_t left = predates(4) ? out.count(next<bool>() ? 1 : 0) : copyCount(out); left > 0; --left) {
-            convertRow();
-            exchanges = predates(4) ? 0 : next<std::uint64_t>();
+        const auto convertExchanges = [&] {
+            std::uint64_t exchanges = predates(4) ? 0 : next<std::uint64_t>();
             out(exchanges);
+        };
+        convertExchanges();
+        // Version 3 kept at most one of these rows.
+        const std::size_t rows = predates(4) ? out.count(std::size_t(next<bool>())) : copyCount(out);
+        for (std::size_t row = 0; row < rows; ++row) {
+            convertRow();
+            convertExchanges();
         }
     }
 

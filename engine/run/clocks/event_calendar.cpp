@@ -18,11 +18,6 @@ constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;  // Order flag that
 constexpr std::uint64_t kMaxStoredOrder = std::uint64_t{1} << 62U;  // Keeps a loaded counter far below kAfterAll.
 constexpr unsigned kTokenBits = 40;  // Low bits of a timer event's detail; the high bits hold the incarnation.
 
-bool hasSameSpeed(const Link& a, const Link& b)
-{
-    return a.latencyMs == b.latencyMs && a.bandwidthMbps == b.bandwidthMbps && a.packetLoss == b.packetLoss;
-}
-
 }  // namespace
 
 void EventCalendar::add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail)

@@ -33,7 +33,7 @@ public:
     ActiveInterventions::Change apply(const InterventionCommand& command, double nowS, Outbox& outbox);
     /// Immediately ends those of the faults \p ids that are still active, and returns which ended.
     ActiveInterventions::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
-    /// Puts the faults of a resumed run in force, and takes down the replicas that they keep down.
+    /// Activates the faults of a resumed run, and takes down the replicas that they keep down.
     void restoreInterventions(std::vector<InterventionInstance> instances, double nowS);
     /// Handles a timed-out state request: if the replica is still rejoining, asks the next peer.
     void retryRejoin(const RejoinTicket& ticket, double nowS, Outbox& outbox);

@@ -16,7 +16,6 @@
 #include "ui/report/report_file.h"
 
 #include <QDir>
-#include <QMessageBox>
 #include <QTemporaryDir>
 #include <QWidget>
 

@@ -38,11 +38,9 @@ bool continuesMovement(const Intervention& change, const Intervention& later)
 /// Returns \p later with the values of \p earlier that it does not set itself.
 Intervention withEarlierValues(Intervention later, const Intervention& earlier)
 {
-    for (const LinkField& field : linkFields()) {
-        if (!(later.*field.change)) {
-            later.*field.change = earlier.*field.change;
-        }
-    }
+    LinkChange values = earlier;
+    changeLink(values, later);
+    changeLink(later, values);
     if (!later.pc) {
         later.pc = earlier.pc;
     }
