@@ -5145,14 +5145,6 @@
         <translation>全PCの平均を求める方法です。直接交換は遅延1回分で済みますが、通信量が最大です。分割交換は遅延2回分、リングは1台あたり2回分かかり、どちらも通信量は最小です。既定では、開始時のネットワークで最も速い方法を使います。</translation>
     </message>
     <message>
-        <source>Model push period</source>
-        <translation>モデルの送信間隔</translation>
-    </message>
-    <message>
-        <source>Steps between two pushes of the whole model. 0 pushes only to workers that have missed an update: every 20 steps, or less often at a low update density.</source>
-        <translation>モデル全体を送る間隔のステップ数です。0の場合は、更新を受け取り損ねたPCにだけ20ステップごとに送ります。更新の密度が低いと、間隔は長くなります。</translation>
-    </message>
-    <message>
         <source>Update gossip</source>
         <translation>更新ゴシップ</translation>
     </message>
@@ -7635,8 +7627,8 @@
         <translation>移動平均</translation>
     </message>
     <message>
-        <source>Each worker is tested and exported as the average of the recent models that it has seen, which changes neither training nor traffic.</source>
-        <translation>各PCのモデルとして、自分と受け取った最近のモデルの平均を評価・エクスポートします。学習と通信量は変わりません。</translation>
+        <source>Each worker is tested and exported as the average of the recent models that it has seen, which costs no traffic.</source>
+        <translation>各PCのモデルとして、自分と受け取った最近のモデルの平均を評価・エクスポートします。通信量は増えません。</translation>
     </message>
     <message>
         <source>False alarms, the same as alone</source>
@@ -8815,10 +8807,6 @@
         <translation>各ワーカーが更新を送る間隔です。0にすると、1ステップと遅延1回分を合わせたほどの長さに、ワーカー同士でそろえます。</translation>
     </message>
     <message>
-        <source>Each worker sends the largest values of its updates to all peers, and predicts the updates that are still under way. It waits for a silent peer, but not for a slow link or a straggler. It ignores the topology, and suits tens of workers, not thousands.</source>
-        <translation>各ワーカーが更新のうち大きい値を全員に送り、まだ届いていない更新は予測します。応答のない相手は待ちますが、遅い回線や低速なPCは待ちません。トポロジーは使いません。数十台の規模に向いており、数千台には向きません。</translation>
-    </message>
-    <message>
         <source>from the peers’ updates</source>
         <translation>相手の更新から</translation>
     </message>
@@ -9321,6 +9309,30 @@
     <message>
         <source>upload as the bandwidth</source>
         <translation>上りは帯域幅と同じ</translation>
+    </message>
+    <message>
+        <source>Each worker sends the largest values of its updates to all peers, and predicts the updates that are still under way. The majority goes on without a silent site, which later catches up exactly. It ignores the topology, and suits tens of workers, not thousands.</source>
+        <translation>各ワーカーが更新のうち大きい値を全員に送り、まだ届いていない更新は予測します。応答のない拠点があっても過半数で学習を続け、その拠点は復帰後に正確に追いつきます。トポロジーは使いません。数十台の規模に向いており、数千台には向きません。</translation>
+    </message>
+    <message>
+        <source>Remember absent sites</source>
+        <translation>不在拠点のクラスを保持</translation>
+    </message>
+    <message>
+        <source>While a site is away, the others allow for its missing classes in their loss, so that they do not unlearn them. Without faults, this changes nothing.</source>
+        <translation>拠点が不在の間、ほかの拠点は欠けたクラスを損失の計算で考慮し、そのクラスを忘れないようにします。障害がなければ何も変わりません。</translation>
+    </message>
+    <message>
+        <source>Skip a silent site after</source>
+        <translation>応答のない拠点を除外するまでの時間</translation>
+    </message>
+    <message>
+        <source>The others go on without a worker whose update is this late, until they hear from it again. With 0, they wait for it in every round.</source>
+        <translation>更新がこの時間だけ遅れたPCを、再び応答があるまで除外して学習を続けます。0の場合は、毎ラウンドそのPCを待ちます。</translation>
+    </message>
+    <message>
+        <source>It applies only to workers that communicate and have different data.</source>
+        <translation>通信を行い、データに偏りがある場合にのみ適用されます。</translation>
     </message>
 </context>
 <context>
@@ -10315,8 +10327,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>PCが1台故障したら、どうなるでしょうか？</translation>
     </message>
     <message>
-        <source>The server fails on the left, and a factory’s PC on the right. Meanwhile, what is not shared can be forgotten.</source>
-        <translation>左はサーバー、右は工場のPCが止まります。その間、共有されない不良の見分け方は忘れることがあります。</translation>
+        <source>The server fails on the left, and a factory’s PC on the right. Without their server, the factories share nothing new.</source>
+        <translation>左はサーバー、右は工場のPCが止まります。サーバーが止まると、工場は新しく学んだことを共有できません。</translation>
     </message>
 </context>
 <context>

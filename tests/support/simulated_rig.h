@@ -8,9 +8,10 @@ namespace gossip::test {
 
 /// A worker group with a vector workload on the simulated clock, without a recorder.
 struct SimulatedRig {
-    explicit SimulatedRig(const Scenario& wanted)
+    /// \param ownWork  Replaces the scenario's workload, unless it is null.
+    explicit SimulatedRig(const Scenario& wanted, std::shared_ptr<const WorkFactory> ownWork = {})
         : scenario(wanted),
-          work(makeWorkFactory(scenario, nullptr, nullptr)),
+          work(ownWork ? std::move(ownWork) : makeWorkFactory(scenario, nullptr, nullptr)),
           ledger(work->parameterCount()),
           simulated({scenario, work, listener, ledger}, nullptr, {.threads = 1}),
           group(simulated.group())

@@ -131,8 +131,10 @@ struct TrainingSpec {
     /// Per-class loss weights, normalized so that their mean over the samples is 1.
     ClassWeights classWeights = ClassWeights::none;
     std::map<std::string, double> classWeightsByName;
-    /// If true, a worker's model is the running average of the models that it has seen. The training stays the same.
+    /// If true, a worker's model is the running average of the models that it has seen.
     bool runningAverage = false;
+    /// If true, a worker's loss allows for the sites that it has lost, so that it does not unlearn their classes.
+    bool remembersAbsentSites = true;
 };
 
 }  // namespace gossip

@@ -425,6 +425,7 @@ void ActiveInterventions::overlay(const InterventionInstance& instance)
     case InterventionKind::crash:
         for (const int worker : intervention.workers) {
             at(worker).isDown = true;
+            at(worker).switchedOffS = intervention.isRandom ? std::optional(intervention.atS) : at(worker).switchedOffS;
         }
         break;
     case InterventionKind::slow:
@@ -442,7 +443,7 @@ void ActiveInterventions::overlay(const InterventionInstance& instance)
         applyProbability(intervention);
         break;
     case InterventionKind::partition:
-        applyPartition(intervention);
+        m_sides = sidesOf(intervention);
         break;
     case InterventionKind::network:
         overrideSettings(m_globalOverrides, intervention);
@@ -485,21 +486,22 @@ void ActiveInterventions::applyProbability(const Intervention& intervention)
 }
 
 /// Unlisted workers form one additional side. An unlisted server stays with worker 0.
-void ActiveInterventions::applyPartition(const Intervention& partition)
+std::vector<int> ActiveInterventions::sidesOf(const Intervention& partition) const
 {
-    std::fill(m_sides.begin(), m_sides.end(), 0);
+    std::vector<int> sides(m_sides.size(), 0);
     bool serverListed = false;
     for (std::size_t side = 0; side < partition.groups.size(); ++side) {
         for (const int replica : partition.groups[side]) {
             if (replica == kServerReplica) {
                 serverListed = true;
             }
-            m_sides[std::size_t(replicaOf(replica))] = int(side) + 1;
+            sides[std::size_t(replicaOf(replica))] = int(side) + 1;
         }
     }
     if (m_hasServer && !serverListed) {
-        m_sides.back() = m_sides.front();
+        sides.back() = sides.front();
     }
+    return sides;
 }
 
 std::vector<InterventionInstance> ActiveInterventions::active() const

@@ -94,6 +94,8 @@ public:
     // --- Combined effect ---
 
     [[nodiscard]] bool isDown(int replica) const { return at(replica).isDown; }  ///< True if the replica is crashed.
+    /// Returns since when the replica is down because its PC is of the kind that is switched off at times.
+    [[nodiscard]] std::optional<double> switchedOffS(int replica) const { return at(replica).switchedOffS; }
     [[nodiscard]] double slowFactor(int replica) const { return at(replica).slowFactor; }  ///< 1 means no slowdown.
     [[nodiscard]] bool isSlowed(int replica) const { return slowFactor(replica) > 1.0; }
     [[nodiscard]] std::optional<CorruptMode> corruption(int replica) const { return at(replica).corruption; }
@@ -131,6 +133,8 @@ public:
     [[nodiscard]] Link link(int from, int to) const;
     /// Returns each replica's side of the network partition, with the server last. All are 0 if there is no partition.
     [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
+    /// Returns what sides() is while \p partition is the latest one.
+    [[nodiscard]] std::vector<int> sidesOf(const Intervention& partition) const;
     [[nodiscard]] bool isPartitioned() const;
     [[nodiscard]] bool isPartitionedBetween(int a, int b) const
     {
@@ -165,6 +169,7 @@ private:
         double probability = 0.0;
         std::optional<CorruptMode> corruption;
         bool isDown = false;
+        std::optional<double> switchedOffS;
         Link link;  ///< That of its site, like the next.
         PcKind pc = PcKind::alwaysOn;
         std::uint64_t dropout = 0;  ///< The ID of the latest active dropout, or 0.
@@ -209,7 +214,6 @@ private:
     void applySiteChange(const Intervention& change);
     void applyProbability(const Intervention& intervention);
     void applyLinkFault(const Intervention& intervention);
-    void applyPartition(const Intervention& partition);
 
     NetworkSpec m_network;       ///< The scenario's settings, without any intervention.
     double m_probability = 0.0;  ///< The scenario's exchange probability.

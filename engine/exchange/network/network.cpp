@@ -163,7 +163,7 @@ Departure Network::plan(int from, int to, const Link& link, std::size_t wholeByt
     const double acknowledgedS = departure.lastByteS + latencyS;
     crossing.endS = std::max(0.0, departure.lastByteS - latencyS);
     crossing.durationS = std::max(0.0, departure.lastByteS - departure.firstByteS);
-    connection.window.add({bytes, departure.lastByteS, acknowledgedS, crossing}, admittedS, nowS);
+    connection.window.add({bytes, departure.lastByteS, acknowledgedS, crossing, nowS}, admittedS, nowS);
     connection.expiryS = std::max({connection.expiryS, acknowledgedS, connection.tcp.expiryS(link)});
 
     const double bufferS =
@@ -284,7 +284,20 @@ bool Network::isBackedUp(int from, int to, std::size_t limit, double nowS)
     if (connection == nullptr) {
         return false;
     }
-    return connection->window.hasQueue(nowS) || connection->window.unacknowledgedCount(nowS) >= limit;
+    const double roundTripS = 2e-3 * m_activeInterventions->link(from, to).latencyMs;
+    return connection->window.hasQueue(nowS) ||
+           connection->window.unacknowledgedCount(nowS - roundTripS, nowS) >= limit;
+}
+
+double Network::backlogS(int from, int to, double nowS)
+{
+    const double uplinkS = uplinkBusyS(from, nowS);
+    const Lock lock(m_mutex);
+    const ModeledConnection* connection = m_connections.find(from, to, nowS);
+    double connectionS = connection != nullptr ? connection->tcp.sentS() - nowS : 0.0;
+    // A sender cannot know how long a dropout will last, but only how long it has lasted.
+    connectionS = std::min(connectionS, std::abs(nowS - m_activeInterventions->silenceBetween(from, to).sinceS));
+    return std::max(connectionS, m_activeInterventions->areAtOneSite(from, to) ? 0.0 : uplinkS);
 }
 
 /// Queues a message that the server has completely received at \p receivedS, and returns when it will be handled.

@@ -75,8 +75,11 @@ public:
 
     /// Returns how long a sender waits for the acknowledgment of a message before it sends it again [s].
     [[nodiscard]] double retryS(int from, int to, std::size_t bytes) const;
-    /// Returns true if a message waits for the window from \p from to \p to, or \p limit messages are unacknowledged.
+    /// Returns true if a message waits for the window from \p from to \p to, or \p limit messages have not been
+    /// acknowledged within a round trip.
     [[nodiscard]] bool isBackedUp(int from, int to, std::size_t limit, double nowS);
+    /// Returns how long a message from \p from to \p to would wait for the uplink and for its connection [s].
+    [[nodiscard]] double backlogS(int from, int to, double nowS);
     /// Returns how long the replica's uplink remains busy with messages already sent [s].
     [[nodiscard]] double uplinkBusyS(int replica, double nowS) const;
     /// Returns the number of the replica's messages that wait to be sent.

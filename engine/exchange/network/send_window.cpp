@@ -22,9 +22,9 @@ double SendWindow::opensS(double nowS) const
     return earliestS;
 }
 
-std::size_t SendWindow::unacknowledgedCount(double nowS) const
+std::size_t SendWindow::unacknowledgedCount(double sentByS, double nowS) const
 {
-    const auto isPending = [nowS](const Entry& entry) { return entry.acknowledgedS > nowS; };
+    const auto isPending = [=](const Entry& entry) { return entry.sentS <= sentByS && entry.acknowledgedS > nowS; };
     return std::size_t(std::ranges::count_if(m_entries, isPending));
 }
 
@@ -73,7 +73,7 @@ void SendWindow::serialize(Archive& archive)
         archive.bounded(entry.bytes, 0.0, kMaxMessageBytes);
         archive.bounded(entry.plannedArrivalS, 0.0, kMaxPlannedS);
         archive.bounded(entry.acknowledgedS, 0.0, kMaxPlannedS);
-        archive(entry.crossing);
+        archive(entry.crossing, entry.sentS);
     });
     archive.bounded(m_admittedS, 0.0, kMaxPlannedS);
 }

@@ -16,8 +16,12 @@ namespace gossip {
 /// window also waits until its receiver has agreed to take it.
 inline constexpr std::size_t kWindowBytes = std::size_t{2} << 20U;
 inline constexpr std::size_t kWindowMessages = 64;
-/// In training, a worker keeps its sum-weight rather than put more pushes than this on their way to one receiver.
-inline constexpr std::size_t kMaxUnsettledPushes = 4;
+/// In training, a worker keeps its sum-weight rather than have more pushes than this overdue at one receiver. A push is
+/// overdue if it has not been acknowledged within a round trip.
+inline constexpr std::size_t kMaxOverduePushes = 4;
+/// In training, a model is not sent if it would wait for earlier messages for longer than this. It would be out of date
+/// on arrival, and pull its receiver back.
+inline constexpr double kMaxModelWaitS = 0.25;
 
 /// The unacknowledged messages of one modeled connection, which decide when the next one may be sent. All times are in
 /// seconds on the run's clock.
@@ -26,7 +30,8 @@ class SendWindow {
 public:
     /// Returns the time, \p nowS or later, at which the window admits the next message.
     [[nodiscard]] double opensS(double nowS) const;
-    [[nodiscard]] std::size_t unacknowledgedCount(double nowS) const;
+    /// Returns the number of the messages sent by \p sentByS that are still unacknowledged at \p nowS.
+    [[nodiscard]] std::size_t unacknowledgedCount(double sentByS, double nowS) const;
     /// Returns true if a message still waits to be admitted.
     [[nodiscard]] bool hasQueue(double nowS) const { return m_admittedS > nowS; }
 
@@ -36,6 +41,7 @@ public:
         double plannedArrivalS = 0.0;
         double acknowledgedS = 0.0;
         Crossing crossing = {};
+        double sentS = 0.0;
     };
     [[nodiscard]] const std::vector<Entry>& entries() const { return m_entries; }
     /// Adds the newest message, and forgets those that were acknowledged by \p nowS.

@@ -40,6 +40,8 @@ public:
     /// \param random  Is used only if the link loses packets.
     Arrival send(double nowS, double bytes, const Link& link, RandomStream& random);
 
+    /// Returns the time at which the latest packet leaves.
+    [[nodiscard]] double sentS() const { return m_sentS; }
     /// Keeps the connection sending until \p timeS, because it shares its sender's bandwidth with others.
     void keepBusyUntil(double timeS);
     /// Withdraws all that was to be sent after \p nowS. The congestion window keeps its size.

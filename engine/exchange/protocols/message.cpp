@@ -82,7 +82,7 @@ void Message::serialize(Archive& archive)
     }
     archive.enumeration(content, MessageContent::stateRequest);
     archive.require(content != MessageContent::model || isWhole());  // A rejoining worker copies the whole array.
-    if (content == MessageContent::encoded) {
+    if (content == MessageContent::encoded || archive.flag(code != nullptr)) {
         serializeCode(archive, code);
     }
     archive(senderStep, weight, header);

@@ -72,7 +72,8 @@ struct OutgoingMessage {
     MergePolicy mergePolicy = MergePolicy::never;
     std::shared_ptr<const Membership> members = {};  ///< Optional group membership; delivered unchanged.
     /// The payload of MessageContent::encoded, which all receivers share: at most four bytes per parameter, or 4 KiB if
-    /// that is more. It is neither compressed nor corrupted; see Worker::applyCorruption().
+    /// that is more. It is neither compressed nor corrupted; see Worker::applyCorruption(). A model may have a short
+    /// code beside its values.
     std::shared_ptr<const std::string> code = {};
 };
 
@@ -96,7 +97,7 @@ public:
     [[nodiscard]] bool isWhole() const { return parameters && count == parameters.get_deleter().pool->arraySize(); }
     /// Returns an array that begins with the valueCount() values, or an empty one if there are none.
     [[nodiscard]] std::span<float> rawValues() const { return parameters ? *parameters : std::span<float>(); }
-    /// Returns the payload of MessageContent::encoded, or null.
+    /// Returns OutgoingMessage::code, which may be null.
     [[nodiscard]] const std::shared_ptr<const std::string>& rawCode() const { return code; }
     /// Returns the array to its pool and keeps the other fields.
     void dropValues();

@@ -44,7 +44,7 @@ struct HeaderType {
 /// The struct is stored in place, without an allocation. On the modeled network it is part of kHeaderBytes.
 class MessageHeader {
 public:
-    static constexpr std::size_t kMaxBytes = 32;
+    static constexpr std::size_t kMaxBytes = 40;
 
     MessageHeader() = default;
     template <class Header>

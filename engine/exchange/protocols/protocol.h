@@ -145,6 +145,9 @@ public:
     /// Returns true if only the model that the workers share after each round is to enter the running average. The
     /// protocol then calls Worker::seeSharedModel(), and the engine does not add the worker's own models.
     [[nodiscard]] virtual bool averagesOnlySharedModels(const RunConstants&) const { return false; }
+    /// A protocol that decides by itself without which workers it goes on returns the others, its own among them. The
+    /// next step's loss allows for that. With null, the engine decides from the heartbeats.
+    [[nodiscard]] virtual const WorkerSet* presentWorkers() const { return nullptr; }
     /// A protocol that has sum-weights, an exchange probability or an inbox reports them here.
     [[nodiscard]] virtual ProtocolState state() const { return {}; }
     /// Saves or loads, for a checkpoint, all state that does not follow from the scenario; see Archive for an example.

@@ -10,8 +10,8 @@
 namespace gossip {
 
 /// The running average z of the models that one worker has seen (`training.running_average`). On non-IID data, a
-/// worker's latest model leans toward its own classes, whereas z is close to the mean of all workers. Nothing that
-/// trains or sends reads z.
+/// worker's latest model leans toward its own classes, whereas z is close to the mean of all workers. Of all that
+/// trains or sends, only ClassMemory reads z.
 ///
 /// Adding a model v with the weight a means W ← W + a and z ← z + (a/W)(v − z). With M workers and r exchanges per
 /// step:

@@ -108,6 +108,9 @@ public:
     [[nodiscard]] virtual bool canReach(int replica) const = 0;
     /// Returns true if a dropout has lasted so long that this worker has given \p replica up.
     [[nodiscard]] virtual bool hasFallenSilent(int replica) const = 0;
+    /// Returns when \p replica said goodbye, if it is off since and this worker could hear that. A real PC does so when
+    /// it leaves the run, and a simulated one when it is switched off. One that crashes says nothing.
+    [[nodiscard]] virtual std::optional<double> goodbyeS(int replica) const = 0;
     /// Returns this worker and others that it can reach, all of which can also reach each other and get the same set.
     [[nodiscard]] virtual WorkerSet mutuallyReachableWorkers() const = 0;
     /// Returns how many times as often as the others this worker must push to send as much as it receives. It is 1,
@@ -118,8 +121,9 @@ public:
     /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check. Each call
     /// counts as an attempt to send in the run's diagnostics.
     [[nodiscard]] virtual bool linkIsFree(std::size_t receivers = 1) const = 0;
-    /// Like linkIsFree(), for one known receiver. A full uplink is not in the way if that is at the worker's own site.
-    [[nodiscard]] virtual bool linkIsFreeTo(int receiver) const = 0;
+    /// Like linkIsFree(), for a model to one known \p receiver. A full uplink is not in the way if that is at the
+    /// worker's own site. In training, the link also counts as busy if the model would queue for kMaxModelWaitS.
+    [[nodiscard]] virtual bool linkIsFreeTo(int receiver, std::size_t receivers = 1) const = 0;
     /// Returns how long the uplink remains busy with messages already sent [s].
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
     /// Returns how many messages with values exist in this process, in transit or kept by any protocol.

@@ -102,9 +102,12 @@ public:
     /// Runs the forward and backward pass over trainingInput().
     /// \param parameters, gradient  arrays of parameterCount() floats. The gradient is overwritten.
     /// \param labels  the class of each sample in the batch
+    /// \param classRatios  If not empty, each class is this many times as frequent in training as it should be. The
+    /// loss
+    ///     then adds their logarithms to the logits (Menon et al., arXiv 2007.07314). All must be positive.
     /// \return mean cross-entropy of the batch in nats
     float gradient(std::span<const float> parameters, std::span<float> gradient, std::span<const std::uint16_t> labels,
-                   const DropoutKey& dropout);
+                   const DropoutKey& dropout, std::span<const float> classRatios = {});
 
     /// Forward pass over the first \p count images of inferenceInput(), dropout off.
     /// Except for a patch head, the whole inference batch is computed, so a smaller \p count saves no time.

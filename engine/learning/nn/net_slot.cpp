@@ -72,12 +72,14 @@ std::span<float> ExecutionSlot::inferenceInput()
 }
 
 float ExecutionSlot::gradient(std::span<const float> parameters, std::span<float> gradient,
-                              std::span<const std::uint16_t> labels, const DropoutKey& dropout)
+                              std::span<const std::uint16_t> labels, const DropoutKey& dropout,
+                              std::span<const float> classRatios)
 {
     Frame& frame = m_impl->trainingFrame;
     frame.base[std::size_t(MemoryRegion::parameters)] = bytes(parameters);
     frame.base[std::size_t(MemoryRegion::gradient)] = bytes(gradient);
     frame.labels = labels;
+    frame.classRatios = classRatios;
     frame.dropout = dropout;
     m_impl->training.run(frame, m_impl->stream);
     return float(frame.loss);

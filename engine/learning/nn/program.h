@@ -36,6 +36,7 @@ struct Tensor {
 struct Frame {
     std::array<std::byte*, kMemoryRegionCount> base{};
     std::span<const std::uint16_t> labels;
+    std::span<const float> classRatios;  ///< See ExecutionSlot::gradient().
     DropoutKey dropout;
     double loss = 0.0;
     /// The input of a patch head: the features of a split, the indices of the batch, and the standardization.

@@ -260,6 +260,7 @@ void DistributedSession::handleNodeReport(int rank, ProcessId from, const Status
         setPresence(rank, Presence::silent);
     }
     if (report.phase == SessionPhase::left) {
+        m_run->group().directory().markRankLeft(rank, m_run->scheduler.now());
         return;
     }
     const double arrivedS = steadyS();
@@ -273,9 +274,13 @@ void DistributedSession::handleNodeReport(int rank, ProcessId from, const Status
     node.report = report;
     node.heardRanks |= ~report.unreachableRanks;
     m_run->synchronizer.synchronizeClock(node, m_phase);
+    if (!node.clockSamples.empty()) {
+        m_channel.setRoundTrip(rank, 2.0 * std::ranges::min(node.clockSamples).errorS);
+    }
     if (!node.isUp()) {
         setPresence(rank, Presence::up);
     }
+    m_run->group().directory().setMissedRanks(rank, report.missedRanks);
     m_run->reports.applyReport(node);
 }
 
@@ -305,6 +310,11 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
     }
     const double nowS = steadyS();
     updatePresence(peers, nowS);
+    // A study never adjusts its loss, and reports so often that some report is always late.
+    if (!isObserver() && !isOfStudy() &&
+        m_run->group().directory().setMissedRanks(m_role.rank, m_roster.missedRanks(nowS))) {
+        m_run->reports.reportSoon();
+    }
     if (isObserver() && m_phase == SessionPhase::running) {
         detectPartition();
     }

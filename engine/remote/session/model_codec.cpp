@@ -53,6 +53,9 @@ void ModelCodec::serializeHeader(Archive& archive, RoutedMessage& message) const
     archive.bounded(message.senderStep, 0, kMaxReportedSteps);
     archive(message.id, message.sentS, message.attempts);
     serializeMembership(archive, message.members);
+    if (message.content == MessageContent::model && archive.flag(message.code != nullptr)) {
+        serializeCode(archive, message.code);
+    }
 }
 
 std::string ModelCodec::encodeHeader(const RoutedMessage& message) const

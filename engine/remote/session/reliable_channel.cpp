@@ -4,6 +4,7 @@
 #include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace gossip::remote {
@@ -15,6 +16,7 @@ ReliableChannel::ReliableChannel(MessageSender sender, std::vector<int> rankOf, 
       m_rankOf(std::move(rankOf)),
       m_inboxModels(std::size_t(inboxModels)),
       m_nodes(kMaxMembers),
+      m_backlogs(kMaxMembers),
       m_waiting(m_rankOf.size())
 {}
 
@@ -26,6 +28,11 @@ void ReliableChannel::send(RoutedMessage&& message)
         m_posted.push_back(std::move(message));
         m_sender.wire.wake();
     }
+}
+
+double ReliableChannel::backlogS(int receiver, double nowS) const
+{
+    return backlogTo(receiver).seconds(nowS);
 }
 
 void ReliableChannel::close()
@@ -58,6 +65,7 @@ void ReliableChannel::onNodeDown(int rank, const CallContext& context)
     // Only the queued messages go back. The unacknowledged ones may have been accepted, so they stay until the process
     // answers a fence or is replaced.
     node.isUp = false;
+    m_backlogs[std::size_t(rank)].clear();
     flush(node, context);
     std::erase_if(m_offers, [&node](const PendingOffer& offer) { return offer.from == node.process; });
     sendGrants(false);
@@ -96,11 +104,11 @@ bool ReliableChannel::mustReturnToSender(const Destination& node, const RoutedMe
     }
     const bool risksWeight =
         router.isWeightPerishable(message, context.nowS) && message.mergePolicy == MergePolicy::byWeight;
-    return risksWeight && hasTooMuchUnsettled(node, message.from);
+    return risksWeight && hasTooMuchUnsettled(node, message.from, context.nowS);
 }
 
 /// One queued push is already too much, because all later ones would be merged into it.
-bool ReliableChannel::hasTooMuchUnsettled(const Destination& node, int sender)
+bool ReliableChannel::hasTooMuchUnsettled(const Destination& node, int sender, double nowS)
 {
     const auto isSendersWeight = [sender](const RoutedMessage& each) {
         return each.from == sender && !each.weight.isZero();
@@ -111,9 +119,11 @@ bool ReliableChannel::hasTooMuchUnsettled(const Destination& node, int sender)
     if (std::ranges::any_of(node.queue, isSendersWeight)) {
         return true;
     }
-    const auto unacknowledged = std::ranges::count_if(m_links[node.process].unacknowledged,
-                                                      [&](const auto& push) { return isSendersWeight(push.second); });
-    return std::size_t(unacknowledged) >= kMaxUnsettledPushes;
+    const auto isOverdue = [&](const RoutedMessage& push) {
+        return isSendersWeight(push) && backlogTo(push.to).isOverdue(push.sentS, nowS);
+    };
+    const auto overdue = std::ranges::count_if(m_links[node.process].unacknowledged | std::views::values, isOverdue);
+    return std::size_t(overdue) >= kMaxOverduePushes;
 }
 
 void ReliableChannel::enqueue(Destination& node, RoutedMessage&& message, const CallContext& context)
@@ -158,6 +168,7 @@ void ReliableChannel::sendPush(ProcessId to, RoutedMessage&& message, const Call
     ++link.sent;
     RoutedMessage& kept = link.unacknowledged[link.sent];
     kept = std::move(message);
+    backlogTo(kept.to).onSent(kept.payloadBytes + kHeaderBytes, context.nowS);
     Push push{.number = link.sent,
               .oldestUnacknowledged = link.unacknowledged.begin()->first,
               .message = context.codec.encodeHeader(kept),
@@ -213,6 +224,7 @@ void ReliableChannel::handleAck(PeerState& link, const Ack& ack, const CallConte
 {
     while (!link.unacknowledged.empty() && link.unacknowledged.begin()->first <= ack.seen) {
         auto push = link.unacknowledged.extract(link.unacknowledged.begin());
+        backlogTo(push.mapped().to).onAcknowledged(context.nowS);
         if (std::ranges::find(ack.accepted, push.key()) != ack.accepted.end()) {
             context.group.router().onDelivered(push.mapped(), context.nowS);
         } else {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/exchange/network/send_window.h"
+#include "engine/remote/session/link_backlog.h"
 #include "engine/remote/session/model_codec.h"
 #include "engine/run/workers/worker_group.h"
 
@@ -18,8 +19,8 @@ namespace gossip::remote {
 ///
 /// Flow control: no further push is sent to a process while kWindowBytes are unacknowledged. A push larger than the
 /// window is sent only after the receiver has granted it. Queued messages are merged if their protocol allows it;
-/// otherwise they keep their sender from sending more. In training, a worker has at most kMaxUnsettledPushes pushes
-/// of sum-weight unsettled toward one process, so that its weight cannot drain into a link that has failed.
+/// otherwise they keep their sender from sending more. In training, a worker has at most kMaxOverduePushes pushes
+/// of sum-weight overdue at one process, so that its weight cannot drain into a link that has failed.
 ///
 /// Threading: the members of Transport may be called from any thread, all others from one thread at a time.
 class ReliableChannel final : public Transport {
@@ -30,6 +31,9 @@ public:
 
     void send(RoutedMessage&& message) override;
     [[nodiscard]] int queuedCount(int replica) const override { return m_waiting[std::size_t(replica)]; }
+    [[nodiscard]] double backlogS(int receiver, double nowS) const override;
+    /// Sets the time for a round trip to the node of \p rank over an idle link.
+    void setRoundTrip(int rank, double seconds) { m_backlogs[std::size_t(rank)].setRoundTrip(seconds); }
 
     /// The objects that a call operates on. Valid only during that call.
     struct CallContext {
@@ -80,7 +84,11 @@ private:
 
     [[nodiscard]] bool mustReturnToSender(const Destination& node, const RoutedMessage& message,
                                           const CallContext& context);
-    [[nodiscard]] bool hasTooMuchUnsettled(const Destination& node, int sender);
+    [[nodiscard]] bool hasTooMuchUnsettled(const Destination& node, int sender, double nowS);
+    [[nodiscard]] auto& backlogTo(this auto& self, int receiver)
+    {
+        return self.m_backlogs[std::size_t(self.m_rankOf[std::size_t(receiver)])];
+    }
     void enqueue(Destination& node, RoutedMessage&& message, const CallContext& context);
     void flush(Destination& node, const CallContext& context);
     bool canSendNext(const Destination& node, PeerState& link);
@@ -96,7 +104,8 @@ private:
     MessageSender m_sender;
     const std::vector<int> m_rankOf;
     const std::size_t m_inboxModels;
-    std::vector<Destination> m_nodes;  ///< By rank.
+    std::vector<Destination> m_nodes;     ///< By rank.
+    std::vector<LinkBacklog> m_backlogs;  ///< By rank.
     std::map<ProcessId, PeerState> m_links;
     struct PendingOffer {
         ProcessId from;

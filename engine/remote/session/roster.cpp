@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/roster.h"
 
+#include "engine/run/workers/presence.h"
 #include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
@@ -27,6 +28,17 @@ std::uint64_t Roster::unreachableRanks() const
         }
     }
     return unreachable;
+}
+
+std::uint64_t Roster::missedRanks(double nowS) const
+{
+    std::uint64_t missed = unreachableRanks();
+    for (int rank = 0; rank < nodeCount(); ++rank) {
+        if (rank != role.rank && nowS - nodeAt(rank).lastReportS > kMissedHeartbeats * 1e-3 * spec().heartbeatMs) {
+            missed |= rankBit(rank);
+        }
+    }
+    return missed;
 }
 
 bool Roster::hearsAllThatOthersHear() const

@@ -78,6 +78,8 @@ struct Roster {
 
     /// Returns the bit mask of the other nodes that this process does not hear from.
     [[nodiscard]] std::uint64_t unreachableRanks() const;
+    /// Returns those, and the nodes whose report is overdue at the steady time \p nowS.
+    [[nodiscard]] std::uint64_t missedRanks(double nowS) const;
     [[nodiscard]] bool hearsAllThatOthersHear() const;
     /// Returns true if the first node, which is the leader, hears the node of \p rank and is itself heard here.
     [[nodiscard]] bool isHeardByLeader(int rank) const;

@@ -95,6 +95,7 @@ StatusReport StatusReports::makeReport() const
     report.stampS = transport::steadyS();
     report.logDigest = m_roster.log.digest();
     report.unreachableRanks = m_roster.unreachableRanks();
+    report.missedRanks = m_roster.missedRanks(report.stampS);
     return report;
 }
 

@@ -117,7 +117,7 @@ static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.co
 static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
 static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
-    v.unreachableRanks, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }
+    v.unreachableRanks, v.missedRanks, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
 static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.replica, v.balance, v.isModel); }
 static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }

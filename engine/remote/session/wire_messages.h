@@ -209,6 +209,7 @@ struct StatusReport {
     /// The newest stamp from the receiver plus the time since it arrived; gives the round-trip time.
     std::optional<double> echoS;
     std::uint64_t unreachableRanks = 0;    ///< Bit mask of the nodes that the sender does not hear from.
+    std::uint64_t missedRanks = 0;         ///< See Roster::missedRanks().
     std::uint64_t cut = 0;                 ///< The newest cut that the sender has taken; see SnapshotRequest.
     std::vector<ReplicaReport> replicas;   ///< Only those that the sender holds.
     std::vector<std::uint64_t> steps;      ///< For every replica of the run, as far as the sender knows.

@@ -13,7 +13,7 @@
 namespace gossip::transport {
 
 /// Version of the wire format. Increment it whenever the serialized form of any message changes.
-inline constexpr std::uint32_t kWireVersion = 16;
+inline constexpr std::uint32_t kWireVersion = 17;
 
 /// Asks the leader for admission. It travels only after the handshake has proved the leader's key.
 struct JoinRequest {

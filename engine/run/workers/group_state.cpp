@@ -180,6 +180,12 @@ FlatArray GroupState::meanInitialParameters() const
     return mean;
 }
 
+bool GroupState::doesAnyWorkerExchange(const ActiveInterventions& interventions) const
+{
+    const bool hasProbability = initialExchangeProbability(scenario.protocol).has_value();
+    return exchanges && (!hasProbability || interventions.highestProbability() > 0.0);
+}
+
 double GroupState::epochsDone() const
 {
     const std::size_t perEpoch = work->samplesPerEpoch();
@@ -202,6 +208,7 @@ void GroupState::setActiveInterventions(std::shared_ptr<const ActiveIntervention
     hasDropouts = now->hasDropouts();
     const Lock lock(m_activeInterventionsMutex);
     m_activeInterventions = std::move(now);
+    ++changeCount;
 }
 
 double GroupState::slowFactor(int worker) const

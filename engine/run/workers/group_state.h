@@ -13,6 +13,7 @@
 #include "engine/run/workers/timeout.h"
 #include "engine/run/workers/transport.h"
 
+#include <array>
 #include <atomic>
 #include <cstdint>
 #include <memory>
@@ -63,6 +64,8 @@ struct GroupState {
     {
         return !hasRank(at(replica).unreachableRanks, placement.rank(other));
     }
+    /// Returns false if the protocol never sends, or if every worker has the exchange probability 0.
+    [[nodiscard]] bool doesAnyWorkerExchange(const ActiveInterventions& interventions) const;
     [[nodiscard]] double epochsDone() const;
     /// Returns false if \p rejoiner has discarded its model, and that of \p peer is just as outdated.
     [[nodiscard]] bool mayAdoptFrom(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex)
@@ -112,6 +115,10 @@ struct GroupState {
     std::atomic<std::uint64_t> lostToDropouts{0};
     std::atomic<std::uint64_t> lostToCrashes{0};
     std::atomic<std::uint64_t> lostAtRandom{0};
+    /// By rank: the bit mask of the nodes whose reports are overdue there, as far as this process knows.
+    std::array<std::atomic<std::uint64_t>, 64> missedRanks{};
+    /// Grows after the faults, the state of a replica or the links between the nodes may have changed.
+    std::atomic<std::uint64_t> changeCount{0};
     std::atomic<std::uint64_t> outdatedRanks{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().
     /// Held while the faults change and replicas are updated. Acquired before any other lock.
     mutable Mutex interventionChangeMutex;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/workers/islands.h"
 
+#include "engine/run/workers/reachability.h"
+
 #include <algorithm>
-#include <functional>
-#include <map>
-#include <memory>
+#include <ranges>
 
 namespace gossip {
 
@@ -20,116 +20,28 @@ bool isLinkOpen(const GroupState& shared, const ActiveInterventions& interventio
            shared.receivesFrom(to, from);
 }
 
-/// Reachability between workers at one instant.
-class Reachability {
-public:
-    explicit Reachability(const GroupState& shared)
-        : m_shared(shared),
-          // A worker group has no clock, so the time of its latest step or message stands for the present.
-          m_nowS(shared.lastProgressS),
-          m_topology(shared.topologyAt(m_nowS)),
-          m_interventions(shared.activeInterventions()),
-          m_living(std::size_t(shared.workers()))
-    {
-        for (int worker = 0; worker < shared.workers(); ++worker) {
-            m_living[std::size_t(worker)] = shared.at(worker).isAlive();
-            if (isAlive(worker)) {
-                ++m_aliveCountBySide[sideOf(worker)];
-            }
-        }
-    }
-
-    [[nodiscard]] bool isAlive(int worker) const { return m_living[std::size_t(worker)]; }
-    [[nodiscard]] bool anyWorkerExchanges() const
-    {
-        const bool hasProbability = initialExchangeProbability(m_shared.scenario.protocol).has_value();
-        return m_shared.exchanges && (!hasProbability || m_interventions->highestProbability() > 0.0);
-    }
-    /// Returns, per worker, whether it and the live worker \p start can reach each other.
-    [[nodiscard]] std::vector<bool> mutuallyReachable(int start) const
-    {
-        std::vector<bool> there = search(start, Direction::forward);
-        // Links may be directed, so an island is a strongly connected component.
-        if (!m_shared.server() && (!m_topology.isSymmetric() || m_interventions->hasLinkFaults())) {
-            const std::vector<bool> back = search(start, Direction::backward);
-            std::transform(there.begin(), there.end(), back.begin(), there.begin(), std::logical_and<>());
-        }
-        return there;
-    }
-
-private:
-    enum class Direction { forward, backward };
-
-    /// Returns, per worker, whether a breadth-first search from \p start finds it along or against the links.
-    [[nodiscard]] std::vector<bool> search(int start, Direction direction) const
-    {
-        std::vector<bool> seen(m_living.size(), false);
-        std::vector<int> queue{start};
-        // Stopping once the whole side of the partition is found saves much time in a complete graph.
-        const std::size_t maxReachable = m_aliveCountBySide.at(sideOf(start));
-        seen[std::size_t(start)] = true;
-        for (std::size_t next = 0; next < queue.size() && queue.size() < maxReachable; ++next) {
-            const int worker = queue[next];
-            for (const int peer : partners(worker, direction)) {
-                if (isAlive(peer) && !seen[std::size_t(peer)] && canTraverse(worker, peer, direction)) {
-                    seen[std::size_t(peer)] = true;
-                    queue.push_back(peer);
-                }
-            }
-        }
-        return seen;
-    }
-    [[nodiscard]] int sideOf(int worker) const { return m_interventions->sides()[std::size_t(worker)]; }
-    [[nodiscard]] Neighbors partners(int worker, Direction direction) const
-    {
-        if (!m_shared.server()) {
-            return direction == Direction::forward ? m_topology.out(worker) : m_topology.in(worker);
-        }
-        if (!isConnectedToServer(worker)) {
-            return {};
-        }
-        return Neighbors::allExcept(worker, m_shared.workers());  // The server connects all workers.
-    }
-    [[nodiscard]] bool canTraverse(int worker, int peer, Direction direction) const
-    {
-        if (direction == Direction::forward) {
-            return carriesModels(worker, peer);
-        }
-        return carriesModels(peer, worker);
-    }
-    [[nodiscard]] bool carriesModels(int sender, int receiver) const
-    {
-        if (m_shared.server()) {
-            return isConnectedToServer(receiver);
-        }
-        return !hasGivenUp(sender, receiver) && isLinkOpen(m_shared, *m_interventions, sender, receiver);
-    }
-    [[nodiscard]] bool isConnectedToServer(int worker) const
-    {
-        const int server = *m_shared.server();
-        return m_shared.at(server).isAlive() && !hasGivenUp(worker, server) &&
-               networkConnects(m_shared, *m_interventions, worker, server);
-    }
-    /// A shorter dropout goes unnoticed, and only delays messages.
-    [[nodiscard]] bool hasGivenUp(int a, int b) const
-    {
-        return m_nowS >= m_interventions->silenceBetween(a, b).givenUpS();
-    }
-
-    const GroupState& m_shared;
-    double m_nowS;
-    const Topology& m_topology;
-    std::shared_ptr<const ActiveInterventions> m_interventions;
-    std::vector<bool> m_living;
-    std::map<int, std::size_t> m_aliveCountBySide;  ///< Keyed by the side of the partition.
-};
+/// Returns the links as they are now. The result refers to both arguments.
+Reachability reachabilityOf(const GroupState& shared, const ActiveInterventions& interventions)
+{
+    // A worker group has no clock, so the time of its latest step or message stands for the present.
+    const double nowS = shared.lastProgressS;
+    const auto works = [&shared, &interventions, nowS](int from, int to) {
+        // A shorter dropout goes unnoticed, and only delays messages.
+        return nowS < interventions.silenceBetween(from, to).givenUpS() && isLinkOpen(shared, interventions, from, to);
+    };
+    const auto living = shared.replicas | std::views::transform(&Replica::isAlive) | std::ranges::to<std::vector>();
+    return {shared.topologyAt(nowS), shared.workers(), {living, interventions.sides(), works}};
+}
 
 }  // namespace
 
 std::vector<std::vector<int>> islandsOf(const GroupState& shared)
 {
-    const Reachability reach(shared);
-    const bool exchanges = reach.anyWorkerExchanges();
+    const std::shared_ptr<const ActiveInterventions> interventions = shared.activeInterventions();
+    const Reachability reach = reachabilityOf(shared, *interventions);
+    const bool exchanges = shared.doesAnyWorkerExchange(*interventions);
+    const bool isDirected =
+        !shared.server() && (!shared.topologyAt(shared.lastProgressS).isSymmetric() || interventions->hasLinkFaults());
     std::vector<std::vector<int>> islands;
     std::vector<bool> placed(std::size_t(shared.workers()), false);
     for (int start = 0; start < shared.workers(); ++start) {
@@ -140,9 +52,11 @@ std::vector<std::vector<int>> islandsOf(const GroupState& shared)
         if (!exchanges) {
             continue;
         }
-        const std::vector<bool> reached = reach.mutuallyReachable(start);
+        // Links may be directed, so an island is a strongly connected component.
+        const std::vector<bool> there = reach.search(start, Reachability::Direction::forward);
+        const std::vector<bool> back = isDirected ? reach.search(start, Reachability::Direction::backward) : there;
         for (int peer = start + 1; peer < shared.workers(); ++peer) {
-            if (reached[std::size_t(peer)]) {
+            if (there[std::size_t(peer)] && back[std::size_t(peer)]) {
                 island.push_back(peer);
                 placed[std::size_t(peer)] = true;
             }

@@ -72,7 +72,7 @@ bool MessageRouter::returnIfBackedUp(RoutedMessage& message, double nowS)
     if (message.mergePolicy != MergePolicy::byWeight || message.attempts > 0) {
         return false;
     }
-    const std::size_t limit = isWeightPerishable(message, nowS) ? kMaxUnsettledPushes : kWindowMessages;
+    const std::size_t limit = isWeightPerishable(message, nowS) ? kMaxOverduePushes : kWindowMessages;
     if (!m_shared.network.isBackedUp(message.from, message.to, limit, nowS) || !reclaim(message, nowS)) {
         return false;
     }

@@ -61,7 +61,7 @@ void Replica::serialize(Archive& archive)
         state = plainState;
     }
     archive(incarnation, stepping);
-    archive(suspended);
+    archive(suspended, downSinceS);
     archive.seconds(suspendedSinceS, waitedS);
     archive.optional(upToDateUntilS, [&](double& timeS) { archive.seconds(timeS); });
     archive.optional(pendingRestore, serializeMessage);

@@ -98,6 +98,9 @@ struct alignas(64) Replica {
     SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);  ///< The replica gets it back if it restarts without a peer.
     /// While the replica is down: when it went down. Unset if its model was stale by then, or has diverged.
     std::optional<double> upToDateUntilS GOSSIP_GUARDED_BY(mutex);
+    std::atomic<double> downSinceS{0.0};  ///< When it last stopped running. It stays 0 for a proxy.
+    /// For a proxy: when its node said that it was leaving the run, or infinity if it has not.
+    std::atomic<double> leftS{HUGE_VAL};
     StepStatistics earlierStatistics GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
     /// One bit for each rank from which this replica's node receives nothing.
     std::atomic<std::uint64_t> unreachableRanks{0};

@@ -111,6 +111,17 @@ bool ReplicaContext::hasFallenSilent(int replica) const
            nowS() >= m_shared.activeInterventions()->silenceBetween(id(), replica).givenUpS();
 }
 
+std::optional<double> ReplicaContext::goodbyeS(int replica) const
+{
+    requireReplica(replica);
+    if (const double leftS = m_shared.at(replica).leftS; std::isfinite(leftS)) {
+        return leftS;
+    }
+    const std::shared_ptr<const ActiveInterventions> faults = m_shared.activeInterventions();
+    const bool couldHear = faults->canDeliver(replica, id()) && !faults->silenceBetween(replica, id()).exists();
+    return couldHear ? faults->switchedOffS(replica) : std::nullopt;
+}
+
 WorkerSet ReplicaContext::mutuallyReachableWorkers() const
 {
     const std::shared_ptr<const ActiveInterventions> interventions = m_shared.activeInterventions();
@@ -145,10 +156,22 @@ bool ReplicaContext::linkIsFree(std::size_t receivers) const
     return hasRoomInQueue(receivers, std::nullopt);
 }
 
-bool ReplicaContext::linkIsFreeTo(int receiver) const
+bool ReplicaContext::linkIsFreeTo(int receiver, std::size_t receivers) const
 {
     requireReplica(receiver);
-    return hasRoomInQueue(1, receiver);
+    return hasRoomInQueue(receivers, receiver);
+}
+
+bool ReplicaContext::wouldGrowStale(int receiver) const
+{
+    if (m_shared.scenario.workload != Workload::training || m_shared.work->isOfStudy()) {
+        return false;
+    }
+    double waitS = m_shared.network.backlogS(id(), receiver, nowS());
+    if (const Placement& placement = m_shared.placement; !placement.isLocal(receiver)) {
+        waitS += placement.transport->backlogS(receiver, nowS());
+    }
+    return waitS > kMaxModelWaitS;
 }
 
 bool ReplicaContext::hasRoomInQueue(std::size_t receivers, std::optional<int> to) const
@@ -158,7 +181,7 @@ bool ReplicaContext::hasRoomInQueue(std::size_t receivers, std::optional<int> to
     if (const Transport* transport = m_shared.placement.transport) {
         queued += transport->queuedCount(id());
     }
-    const bool isFree = std::size_t(queued) < kMaxQueuedPerReceiver * receivers;
+    const bool isFree = std::size_t(queued) < kMaxQueuedPerReceiver * receivers && !(to && wouldGrowStale(*to));
     m_replica.mutex.assertHeld();
     ++m_replica.sendAttempts.all;
     if (!isFree) {
@@ -181,7 +204,7 @@ void ReplicaContext::requireValid(const OutgoingMessage& outgoing) const
 
     const bool isEncoded = outgoing.content == MessageContent::encoded;
     const bool hasOnlyCode = outgoing.code && outgoing.values.empty();
-    require(isEncoded ? hasOnlyCode : !outgoing.code,
+    require(isEncoded ? hasOnlyCode : !outgoing.code || outgoing.content == MessageContent::model,
             "sent a code that does not agree with the content of its message");
 
     const HeaderType* headerType = outgoing.header.type();

@@ -29,10 +29,11 @@ public:
     [[nodiscard]] RunningAverage* runningAverage() override;
     [[nodiscard]] bool canReach(int replica) const override;
     [[nodiscard]] bool hasFallenSilent(int replica) const override;
+    [[nodiscard]] std::optional<double> goodbyeS(int replica) const override;
     [[nodiscard]] WorkerSet mutuallyReachableWorkers() const override;
     [[nodiscard]] double pushFactor() const override { return m_shared.pushFactor; }
     [[nodiscard]] bool linkIsFree(std::size_t receivers) const override;
-    [[nodiscard]] bool linkIsFreeTo(int receiver) const override;
+    [[nodiscard]] bool linkIsFreeTo(int receiver, std::size_t receivers) const override;
     [[nodiscard]] double uplinkBusyS() const override { return m_shared.network.uplinkBusyS(id(), nowS()); }
     [[nodiscard]] std::size_t messagesInMemory() const override { return m_shared.arrays.lentCount(); }
     void send(const OutgoingMessage& outgoing) override;
@@ -72,6 +73,8 @@ public:
 
 private:
     [[nodiscard]] bool hasRoomInQueue(std::size_t receivers, std::optional<int> to) const;
+    /// Returns true if a model for \p receiver would be out of date by the time that it leaves the queue.
+    [[nodiscard]] bool wouldGrowStale(int receiver) const;
     /// Aborts the process with a message if the protocol has broken the contract of Worker.
     void require(bool condition, const char* violation) const;
     void requireReplica(int replica) const;

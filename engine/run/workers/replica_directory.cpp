@@ -64,6 +64,8 @@ void ReplicaDirectory::updateProxy(const ReplicaReport& report, std::uint64_t un
     proxy.waitedS = report.waitedS;
     proxy.newestLoss = report.newestLoss;
     proxy.unreachableRanks = unreachableRanks;
+    proxy.leftS = HUGE_VAL;
+    ++m_shared.changeCount;
 }
 
 void ReplicaDirectory::updateSteps(int id, std::uint64_t steps, double nowS)
@@ -90,6 +92,23 @@ void ReplicaDirectory::markRankDown(int rank)
                 replica->state = ReplicaState::crashed;
             }
             replica->suspended = false;
+        }
+    }
+    ++m_shared.changeCount;
+}
+
+bool ReplicaDirectory::setMissedRanks(int rank, std::uint64_t missed)
+{
+    const bool isNew = m_shared.missedRanks[std::size_t(rank)].exchange(missed) != missed;
+    m_shared.changeCount += isNew ? 1 : 0;
+    return isNew;
+}
+
+void ReplicaDirectory::markRankLeft(int rank, double nowS)
+{
+    for (const auto& replica : m_shared.replicas) {
+        if (m_shared.placement.rank(replica->id) == rank) {
+            replica->leftS = nowS;
         }
     }
 }

@@ -55,6 +55,10 @@ public:
     void updateSteps(int id, std::uint64_t steps, double nowS);
     /// Marks all replicas of the node with \p rank as crashed until they are reported again.
     void markRankDown(int rank);
+    /// Records the bit mask of the nodes whose reports are overdue at the node with \p rank. Returns true if it is new.
+    bool setMissedRanks(int rank, std::uint64_t missed);
+    /// Records that the node with \p rank has said goodbye; see Worker::goodbyeS().
+    void markRankLeft(int rank, double nowS);
     /// Sets Worker::pushFactor() for the local workers.
     void setPushFactor(double factor) { m_shared.pushFactor = factor; }
     /// Sets the model of a remote replica for the next snapshot.

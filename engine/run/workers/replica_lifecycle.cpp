@@ -142,7 +142,7 @@ void ReplicaLifecycle::discardModelsAfter(const InterventionInstance& dropout, c
     const bool wasGivenUp = dropout.endedS > dropout.silence.givenUpS();
     // Workers that wait for each other indefinitely cannot get ahead.
     const bool canGetAhead = m_shared.scenario.workload == Workload::training && m_shared.timeout.seconds() > 0.0 &&
-                             m_shared.exchanges && (!m_hasProbability || others.highestProbability() > 0.0);
+                             m_shared.doesAnyWorkerExchange(others);
     if (!wasGivenUp || !canGetAhead) {
         return;
     }
@@ -231,6 +231,7 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
         m_shared.inform(worker, {Notice::crashed}, nowS);
         worker.usesSeparatePoint = false;
         worker.endWait(nowS);
+        worker.downSinceS = nowS;
         const bool isUpToDate = newState != ReplicaState::diverged && !m_progress.isBehind(worker.id);
         worker.upToDateUntilS = isUpToDate ? std::optional(nowS) : std::nullopt;
         m_shared.listener.onActivity({worker.id, nowS, Activity::Kind::down});
@@ -243,6 +244,7 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
     worker.keptWeight.reset();
     worker.state = newState;
     ++worker.incarnation;
+    ++m_shared.changeCount;
     return held;
 }
 
@@ -498,6 +500,7 @@ void ReplicaLifecycle::finishRejoin(Replica& worker, ReplicaContext& context, st
             m_shared.ledger.restore(rest, worker.x);
         }
     }
+    ++m_shared.changeCount;
     context.makeRunnable();
     m_shared.listener.onEvent(
         makeWorkerEvent(context.nowS(), EventKind::rejoined, m_shared.scenarioId(worker.id), source));

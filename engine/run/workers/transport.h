@@ -16,6 +16,9 @@ public:
     /// Returns the number of the replica's messages that are queued for a link. May be called from any thread, under
     /// any lock.
     [[nodiscard]] virtual int queuedCount(int replica) const = 0;
+    /// Estimates how long a message to \p receiver would wait for the earlier ones [s]. May be called like
+    /// queuedCount().
+    [[nodiscard]] virtual double backlogS(int receiver, double nowS) const = 0;
 
 protected:
     ~Transport() = default;

@@ -12,6 +12,8 @@
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/sgd.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/workers/class_memory.h"
+#include "engine/run/workers/presence.h"
 
 #include <algorithm>
 #include <cmath>
@@ -50,6 +52,7 @@ public:
           m_images(std::size_t(net.options().batch)),
           m_views(m_images.size()),
           m_labels(m_images.size()),
+          m_classMemory(net, noticeDelayS(scenario)),
           m_gradient(net.parameterCount()),
           m_moments(optimizerStateSize(m_training, net.parameterCount()))
     {
@@ -70,6 +73,10 @@ public:
     {
         drawBatch(input);
         m_isDeferred = std::exchange(m_defersNext, false);
+        m_classRatios.assign(input.classRatios.begin(), input.classRatios.end());
+        if (!input.model.empty()) {
+            m_classMemory.note(input.model, input.classRatios, input.timeS);
+        }
         m_learningRate = scheduledRate(input);
         m_dropout = {m_seed, m_worker, input.step};
         drawAugmentations(input.step);
@@ -85,7 +92,8 @@ public:
         } else {
             m_data->gather(train, m_images, m_views, slot->trainingInput());
         }
-        const float loss = slot->gradient(x, m_gradient, m_labels, m_dropout);
+        const float loss = slot->gradient(x, m_gradient, m_labels, m_dropout, m_classRatios);
+        m_classMemory.addPull(m_gradient, x, m_learningRate / float(1.0 - m_training.momentum));
         if (!m_isDeferred) {
             clip();
         }
@@ -122,7 +130,7 @@ public:
             archive(*shuffled);
         }
         archive.floats(m_moments);
-        archive(m_updates, m_isDeferred);
+        archive(m_updates, m_isDeferred, m_classMemory);
         if (computed || m_isDeferred) {
             archive.floats(m_gradient);
             archive.anyNumber(m_learningRate);
@@ -209,6 +217,8 @@ private:
     std::optional<data::Augmenter> m_augmenter;
     std::vector<data::Augmentation> m_augmentations;  ///< Used with m_augmenter instead of m_views.
     std::vector<std::uint16_t> m_labels;
+    std::vector<float> m_classRatios;
+    ClassMemory m_classMemory;
     FlatArray m_gradient;
     FlatArray m_moments;          ///< The velocity of SGD, or the two moments of AdamW.
     std::uint64_t m_updates = 0;  ///< Number of AdamW updates in m_moments.
@@ -248,22 +258,43 @@ public:
                                               epochsAtStop(m_scenario.stop, *this));
     }
 
+    [[nodiscard]] std::vector<double> classShares(int worker) const override
+    {
+        std::vector<double> shares = classSizesOf(worker);
+        if (m_scenario.training.sampling != Sampling::shuffle) {
+            std::ranges::transform(shares, balancedSizesOf(worker), shares.begin(),
+                                   [](double own, double size) { return own > 0.0 ? own / size : 0.0; });
+        }
+        const double total = std::ranges::fold_left(shares, 0.0, std::plus());
+        std::ranges::transform(shares, shares.begin(), [total](double share) { return share / total; });
+        return shares;
+    }
+    [[nodiscard]] bool isOfStudy() const override { return m_data->dataset->fold.has_value(); }
+
 private:
+    [[nodiscard]] std::vector<double> classSizesOf(int worker) const
+    {
+        return data::classSizes(m_classSizes.size(), m_data->labels, std::span(&m_data->parts[std::size_t(worker)], 1));
+    }
+
+    /// Returns the class sizes that the BalancedSampler of \p worker evens out.
+    [[nodiscard]] std::vector<double> balancedSizesOf(int worker) const
+    {
+        // Workers that train one model balance the classes together. If each balanced its own shard, a class that all
+        // sites hold would still outweigh those that only one site holds. Real sites, however, know only their own
+        // samples.
+        const bool hasRealSites = m_scenario.dataset.partition.kind == PartitionKind::sites;
+        return communicates(m_scenario.protocol) && !hasRealSites ? m_classSizes : classSizesOf(worker);
+    }
+
     [[nodiscard]] Sampler makeSampler(int worker) const
     {
         const std::vector<std::uint32_t>& part = m_data->parts[std::size_t(worker)];
         if (m_scenario.training.sampling == Sampling::shuffle) {
             return data::BatchSampler(part, m_scenario.seed, std::uint32_t(worker));
         }
-        // Workers that train one model balance the classes together. If each balanced its own shard, a class that all
-        // sites hold would still outweigh those that only one site holds. Real sites, however, know only their own
-        // samples.
-        const bool hasRealSites = m_scenario.dataset.partition.kind == PartitionKind::sites;
-        if (communicates(m_scenario.protocol) && !hasRealSites) {
-            return data::BalancedSampler(part, m_data->labels, m_classSizes, m_scenario.seed, std::uint32_t(worker));
-        }
-        const std::vector<double> ownSizes = data::classSizes(m_classSizes.size(), m_data->labels, std::span(&part, 1));
-        return data::BalancedSampler(part, m_data->labels, ownSizes, m_scenario.seed, std::uint32_t(worker));
+        return data::BalancedSampler(part, m_data->labels, balancedSizesOf(worker), m_scenario.seed,
+                                     std::uint32_t(worker));
     }
 
     Scenario m_scenario;

@@ -16,10 +16,13 @@ namespace gossip {
 
 /// The inputs of a step, fixed when it starts.
 struct StepInput {
-    std::uint64_t step = 0;    ///< Number of local steps that the worker has completed.
-    double epoch = 0.0;        ///< Global epoch at the start of the step.
-    bool flipsLabels = false;  ///< If true, class k of n is labeled as class n − 1 − k.
-    double timeS = 0.0;        ///< The start of the step on the run's clock.
+    std::uint64_t step = 0;                   ///< Number of local steps that the worker has completed.
+    double epoch = 0.0;                       ///< Global epoch at the start of the step.
+    bool flipsLabels = false;                 ///< If true, class k of n is labeled as class n − 1 − k.
+    double timeS = 0.0;                       ///< The start of the step on the run's clock.
+    std::span<const float> classRatios = {};  ///< See Presence. It is empty unless a site is absent.
+    /// The model by which the worker is scored. It is empty unless an absence is noticed only after some steps.
+    std::span<const float> model = {};
 };
 
 /// The local computation of one worker: its data, optimizer state and gradient.
@@ -53,6 +56,10 @@ public:
     virtual void initialize(int worker, std::span<float> x) const = 0;
     [[nodiscard]] virtual std::unique_ptr<LocalWork> makeLocal(int worker) const = 0;
 
+    /// Returns the share of each class in the batches of \p worker, or nothing in a workload without data.
+    [[nodiscard]] virtual std::vector<double> classShares(int /*worker*/) const { return {}; }
+    /// Returns true for one of the trainings of a study, whose sites wait for each other and for their links.
+    [[nodiscard]] virtual bool isOfStudy() const { return false; }
     /// Returns true for training, and false for the workloads in which each worker holds a plain vector.
     [[nodiscard]] bool hasData() const { return samplesPerStep() > 0; }
 };

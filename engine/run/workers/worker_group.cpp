@@ -17,7 +17,8 @@ namespace gossip {
 WorkerGroup::WorkerGroup(const GroupSetup& setup, GroupDriver& driver)
     : GroupView(setup, driver),
       m_router(m_shared),
-      m_lifecycle(m_shared)
+      m_lifecycle(m_shared),
+      m_presence(m_shared)
 {}
 
 bool WorkerGroup::isRunnable(int worker) const
@@ -52,10 +53,16 @@ std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& ou
         }
         Protocol& protocol = *worker.protocol;
         context.callAndReportMix([&] { protocol.beforeStep(context); });
-        worker.work->prepareStep({.step = worker.steps.load(),
-                                  .epoch = m_shared.epochsDone(),
-                                  .flipsLabels = worker.corruption == CorruptMode::labelFlip,
-                                  .timeS = nowS});
+        const WorkerSet* present = protocol.presentWorkers();
+        const bool hasAverage = worker.average && !worker.average->model().empty();
+        const std::span<const float> model = hasAverage ? worker.average->model() : worker.x;
+        worker.work->prepareStep(
+            {.step = worker.steps.load(),
+             .epoch = m_shared.epochsDone(),
+             .flipsLabels = worker.corruption == CorruptMode::labelFlip,
+             .timeS = nowS,
+             .classRatios = m_presence.classRatiosOf(id, nowS, present),
+             .model = m_presence.adjusts() && present == nullptr ? model : std::span<const float>()});
         worker.gradientPoint = worker.usesSeparatePoint ? worker.separatePoint : worker.x;
         worker.usesSeparatePoint = false;
         worker.stepping = true;

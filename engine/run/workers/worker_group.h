@@ -4,6 +4,7 @@
 #include "engine/exchange/interventions/random_faults.h"
 #include "engine/run/workers/group_view.h"
 #include "engine/run/workers/message_router.h"
+#include "engine/run/workers/presence.h"
 #include "engine/run/workers/replica_directory.h"
 #include "engine/run/workers/replica_lifecycle.h"
 #include "engine/run/workers/resume_point.h"
@@ -95,6 +96,7 @@ private:
 
     MessageRouter m_router;
     ReplicaLifecycle m_lifecycle;
+    Presence m_presence;
 };
 
 }  // namespace gossip

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A part of the key table: the keys of the optimizer, the augmentation and the schedule.
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/keys/rows.h"
 
 namespace gossip::scenario {
@@ -206,8 +207,17 @@ void addTrainingKeys(const Rows& rows)
     rows.flag("training.running_average", GOSSIP_MEMBER(training.runningAverage))
         .texts(GOSSIP_TEXT("Running average"),
                GOSSIP_TEXT("Each worker is tested and exported as the average of the recent models that it has seen, "
-                           "which changes neither training nor traffic."))
+                           "which costs no traffic."))
         .perProtocol();
+    rows.flag("training.remember_absent_sites", GOSSIP_MEMBER(training.remembersAbsentSites))
+        .texts(GOSSIP_TEXT("Remember absent sites"),
+               GOSSIP_TEXT("While a site is away, the others allow for its missing classes in their loss, so that they "
+                           "do not unlearn them. Without faults, this changes nothing."))
+        .onlyIf(protocolUsesIt(
+            [](const Scenario& s) {
+                return findProtocol(s.protocol.id)->exchanges && s.dataset.partition.kind != PartitionKind::iid;
+            },
+            GOSSIP_TEXT("It applies only to workers that communicate and have different data.")));
     addAugmentationKeys(rows);
     addScheduleKeys(rows);
 }

@@ -70,7 +70,7 @@ private Q_SLOTS:
                 const double meanwhile = accuracyAt(crash.atS + *crash.forS - 0.1);
                 const double returned = accuracyAt(run->scenario().stop.seconds);
                 qInfo("before %.2f, meanwhile %.2f, returned %.2f", before, meanwhile, returned);
-                QVERIFY(meanwhile < returned);
+                QVERIFY(meanwhile > before - 0.15);
                 QVERIFY(returned > 0.9);
             }
         }

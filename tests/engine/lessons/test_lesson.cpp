@@ -101,7 +101,7 @@ void TestLesson::everyShippedLessonIsSound()
             }
         }
         QVERIFY(lesson->steps.size() >= 3);
-        QVERIFY(lesson->steps.size() <= 6);
+        QVERIFY(lesson->steps.size() <= 7);
         QVERIFY(!lesson->steps.front().explanation.empty());
         QVERIFY(lesson->steps.back().explanation.empty());  // The last step is an open question.
     }

@@ -27,7 +27,8 @@ class TestLostWorkers : public QObject {
 
     std::unique_ptr<Run> finishedRun(Settings settings, const RunOptions& options = {})
     {
-        settings.insert(settings.begin(), {"clock=simulated", "stop.seconds=70", "evaluation.every_s=10"});
+        settings.insert(settings.begin(), {"clock=simulated", "stop.seconds=70", "evaluation.every_s=10",
+                                           "training.remember_absent_sites=false"});
         const QByteArray file = contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/lab-factories.json");
         const Scenario scenario = test::scenarioFrom(file.toStdString(), settings);
         if (!m_data) {

@@ -226,11 +226,16 @@ private Q_SLOTS:
         for (const auto& [key, value] : often(protocol)) {
             settings.push_back(QStringLiteral("protocol.%1=%2").arg(key.c_str()).arg(value).toStdString());
         }
-        Rig plain(digitScenario(settings, kOff));
         Rig averaging(digitScenario(settings));
+        // Only the memory of absent sites reads the average.
+        Settings forgetful = settings;
+        forgetful.emplace_back("training.remember_absent_sites=false");
+        Rig plain(digitScenario(forgetful, kOff));
+        Rig forgetting(digitScenario(forgetful));
         for (int round = 0; round < 20; ++round) {
-            plain.round();
-            averaging.round();
+            for (Rig* rig : {&plain, &averaging, &forgetting}) {
+                rig->round();
+            }
         }
         QVERIFY(averaging.scored(0) != plain.scored(0));
 
@@ -243,16 +248,16 @@ private Q_SLOTS:
         RandomStream random(7, RandomPurpose::link, 1000);
         for (int round = 0; round < 80; ++round) {
             const Intervention fault = randomFault(random, /*corrupts=*/true);
-            for (Rig* rig : {&plain, &averaging, &restored}) {
+            for (Rig* rig : {&plain, &averaging, &forgetting, &restored}) {
                 if (round % 8 == 0) {
                     rig->serial.applyCommand(fault);
                 }
                 rig->round();
             }
         }
-        QCOMPARE(averaging.listener.traces.size(), plain.listener.traces.size());
+        QCOMPARE(forgetting.listener.traces.size(), plain.listener.traces.size());
         for (int worker = 0; worker < kFaultWorkers; ++worker) {
-            QVERIFY(averaging.latest(worker) == plain.latest(worker));
+            QVERIFY(forgetting.latest(worker) == plain.latest(worker));
             QVERIFY(restored.scored(worker) == averaging.scored(worker));
         }
     }
@@ -308,8 +313,9 @@ private Q_SLOTS:
     {
         for (const char* fault : {R"({"at_s": 3, "kind": "probability", "probability": 0})",
                                   R"({"at_s": 3, "kind": "partition", "groups": [[0], [1], [2], [3]]})"}) {
-            const DigitRun run(digitScenario({"protocol.probability=0.5", "evaluation.every_s=0.5", "stop.steps=2000",
-                                              "faults=[" + std::string(fault) + "]"}));
+            const DigitRun run(
+                digitScenario({"protocol.probability=0.5", "evaluation.every_s=0.5", "stop.steps=2000",
+                               "training.remember_absent_sites=false", "faults=[" + std::string(fault) + "]"}));
             const MetricsRow& last = run.records.back().metrics;
             QVERIFY(*last.testAccuracy < run.accuracyAt(2.5) - 0.1);
             QVERIFY(std::abs(*last.testAccuracy - *last.latestScore) < 0.05);

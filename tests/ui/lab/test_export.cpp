@@ -133,6 +133,7 @@ private Q_SLOTS:
     {
         TinyLab lab;
         const Settings lostFactory = {"clock=simulated", "workers.step_ms=15", "stop.seconds=5",
+                                      "training.remember_absent_sites=false",
                                       R"(faults=[{"at_s": 3, "kind": "crash", "workers": [2]}])"};
         const LabRunPtr run = lab.finishedRun(bundledScenario("lab-factories")->with(lostFactory)->scenario());
         const auto exported = exportTo(Kind::model, run, lab.path("model.onnx"));

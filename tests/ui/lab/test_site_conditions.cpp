@@ -309,7 +309,7 @@ private Q_SLOTS:
     void aCollapseAfterTheTargetIsPartOfTheResult()
     {
         m_lab->load(*bundledScenario("lab-factories")
-                         ->with({"clock=simulated", "protocol.id=allreduce",
+                         ->with({"clock=simulated", "protocol.id=allreduce", "training.remember_absent_sites=false",
                                  R"(faults=[{"at_s": 10, "kind": "crash", "workers": [0], "for_s": 20}])"}));
         runToTheEnd();
         QCOMPARE(run().targetOutcome(), TargetOutcome::reached);

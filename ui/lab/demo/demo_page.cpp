@@ -408,8 +408,9 @@ DemoPage::SceneTexts DemoPage::sceneTexts()
     case DemoScene::together:
         return togetherTexts();
     case DemoScene::breakIt:
-        return {tr("What happens when one PC fails?"), tr("The server fails on the left, and a factory’s PC on the "
-                                                          "right. Meanwhile, what is not shared can be forgotten.")};
+        return {tr("What happens when one PC fails?"),
+                tr("The server fails on the left, and a factory’s PC on the "
+                   "right. Without their server, the factories share nothing new.")};
     case DemoScene::why: {
         const report::WhyGossip why = report::whyGossip(m_demo.races());
         return {engineText(why.headline),

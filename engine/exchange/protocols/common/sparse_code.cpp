@@ -288,4 +288,16 @@ double expectedSparseBytes(std::size_t count, std::size_t size)
     return std::ceil((headerBits + double(count) * (gapBits + kSignAndLevelBits)) / 8.0);
 }
 
+/// A multiplicative hash. The rotation keeps two changes of sign from canceling out.
+std::uint32_t checksumOfModel(std::span<const float> x)
+{
+    // This is the usual prime near 2³² divided by the golden ratio (Knuth's multiplicative hashing).
+    constexpr std::uint32_t kMultiplier = 0x9E3779B1U;
+    std::uint32_t checksum = 1;
+    for (const float value : x) {
+        checksum = std::rotl((checksum ^ std::bit_cast<std::uint32_t>(value)) * kMultiplier, 15);
+    }
+    return checksum;
+}
+
 }  // namespace gossip

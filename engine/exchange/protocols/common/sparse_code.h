@@ -49,6 +49,9 @@ std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size
 /// Estimates the length of the code of \p count values among \p size [bytes], if few of them are far above the step.
 double expectedSparseBytes(std::size_t count, std::size_t size);
 
+/// Returns a checksum of the bits of a model, by which workers that add up sparse updates recognize it.
+std::uint32_t checksumOfModel(std::span<const float> x);
+
 /// The options of a protocol that sends a sparse update to all peers at every step.
 struct SparseOptions {
     double density = 0.049;

@@ -11,6 +11,8 @@ namespace {
 
 /// A double still resolves a thousandth of a beat here.
 constexpr double kMaxClock = 1e12;
+/// A worker that is further behind may count as silent [beats].
+constexpr double kLeastAllowedLead = 3.0;
 constexpr double kShortestBeatS = 1e-7;
 constexpr double kLongestBeatS = 1e6;
 
@@ -143,28 +145,31 @@ void BeatClock::hear(int peer, const BeatStamp& stamp, double nowS)
     }
 }
 
-void BeatClock::forget(int peer)
+void BeatClock::hearThrough(int maker, int relay, const BeatStamp& stamp, double nowS)
 {
-    Known& known = m_workers[std::size_t(peer)];
-    known = {};
-    known.updatedAt = m_beats;
+    hear(maker, {.clock = stamp.clock, .paceS = stamp.paceS}, nowS);
+    Known& known = m_workers[std::size_t(maker)];
+    known.delayS.value = std::max(known.delayS.value, m_workers[std::size_t(relay)].delayS.value);
 }
 
-bool BeatClock::isTooFarAhead() const
+void BeatClock::jumpTo(double beats, int self)
 {
-    // A prediction gets worse with every beat, so waiting early is best in a dropout. On a slow link, however, the
+    m_beats = beats;
+    for (Known& known : m_workers) {
+        known.updatedAt = std::min(known.updatedAt, beats);
+        known.lag = known.lag.transform([](double) { return 0.0; });
+    }
+    m_workers[std::size_t(self)].updatedAt = beats - m_unfinishedBeats;
+}
+
+double BeatClock::allowedLead(int peer) const
+{
+    // A prediction gets worse with every beat, so noticing early is best in a dropout. On a slow link, however, the
     // worker would then also wait for every retransmission.
-    const auto isOverdue = [this](const Known& peer) {
-        const double allowed = std::min(3.0 + (peer.paceS + 8.0 * peer.delayS.value) / m_beatS, 12.0);
-        // Whatever clock a peer claims, each of its updates lets this worker go on for two beats.
-        return m_beats - peer.updatedAt > allowed && m_beats - peer.heardAt > 2.0;
-    };
-    return std::ranges::any_of(m_workers, isOverdue);
-}
-
-double BeatClock::ageOf(const BeatStamp& stamp) const
-{
-    return std::clamp(m_beats - stamp.clock, -kMaxLead, kMaxLead);
+    constexpr double kMostBeats = 12.0;
+    const Known& known = m_workers[std::size_t(peer)];
+    return m_beatS > 0.0 ? std::min(kLeastAllowedLead + (known.paceS + 8.0 * known.delayS.value) / m_beatS, kMostBeats)
+                         : kMostBeats;
 }
 
 void BeatClock::joinMajority()
@@ -172,7 +177,7 @@ void BeatClock::joinMajority()
     std::vector<double> lags = ofHeardPeers([](const Known& peer) { return *peer.lag; });
     lags.push_back(0.0);
     const double ahead = lowerMedian(std::move(lags));  // Of two equal groups, the one that is ahead prevails.
-    if (std::abs(ahead) <= kMaxLead) {
+    if (ahead >= -kLeastAllowedLead && ahead <= kMaxLead) {
         return;
     }
     const double shift = std::clamp(m_beats - ahead, 0.0, kMaxClock) - m_beats;

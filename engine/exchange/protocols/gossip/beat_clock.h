@@ -25,7 +25,8 @@ struct BeatStamp {
 /// One worker's clock in update gossip. It counts beats since the run began, and stands still while the worker waits.
 ///
 /// The beat is the median of all workers' paces, so they agree on it. It grows to half the pace of the slowest worker,
-/// but at most fourfold, so no single one dictates it.
+/// but at most fourfold, so no single one dictates it. Peers that are gone still count, so that a worker that is
+/// left alone does not outrun the others.
 ///
 /// The clocks stay together. One that is behind a peer's stamp runs a quarter faster. One that is far from the
 /// majority, as after a crash or a partition, is set to theirs.
@@ -54,16 +55,19 @@ public:
 
     /// Notes the stamp of the newest update of \p peer.
     void hear(int peer, const BeatStamp& stamp, double nowS);
-    /// Forgets a peer that is gone. If it returns, the lead over it counts from the last such call.
-    void forget(int peer);
+    /// Notes the stamp of the newest update of \p maker, which \p relay has passed on.
+    void hearThrough(int maker, int relay, const BeatStamp& stamp, double nowS);
+    /// Sets the clock to that of others, who have gone on without this worker.
+    void jumpTo(double beats, int self);
 
+    [[nodiscard]] double beats() const { return m_beats; }
+    [[nodiscard]] double beatS() const { return m_beatS; }  ///< It is 0 until the first step has ended.
     /// Returns how far this clock is past the latest update of \p worker, who may be this one [beats]. It is negative
     /// if that worker's clock is ahead.
     [[nodiscard]] double leadOver(int worker) const { return m_beats - m_workers[std::size_t(worker)].updatedAt; }
-    /// Returns true if some peer's next update is overdue by about three beats and four round trips.
-    [[nodiscard]] bool isTooFarAhead() const;
-    /// Returns how long before this worker's last step \p stamp was made [beats].
-    [[nodiscard]] double ageOf(const BeatStamp& stamp) const;
+    /// Returns the lead at which the next update of \p peer is overdue: about three beats and four round trips.
+    [[nodiscard]] double allowedLead(int peer) const;
+    [[nodiscard]] bool isOverdue(int peer) const { return leadOver(peer) > allowedLead(peer); }
 
     void serialize(Archive& archive);
 
@@ -83,7 +87,7 @@ private:
         double updatedAt = 0.0;  ///< When it was made, on this clock.
         double heardAt = 0.0;    ///< When it arrived, on this clock.
         /// By how much this clock was ahead of its stamp then [beats]. It is empty for this worker, and for a peer that
-        /// is gone or has not been heard yet.
+        /// has not been heard yet.
         std::optional<double> lag;
         RecentMinimum delayS;
         double paceS = 0.0;

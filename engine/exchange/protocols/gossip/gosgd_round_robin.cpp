@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bit>
 #include <iterator>
+#include <tuple>
 
 namespace gossip {
 
@@ -37,7 +38,8 @@ std::size_t positionOfSuccessor(const Topology& topology, int worker)
 /// Only the time and the receiver of a push differ.
 ///
 /// Time: a credit starts uniform in [0, 1) and grows by p at each step. When it reaches 1, it loses 1 and a push is
-/// due. As in GoSGD, a push that finds the link busy is dropped; its receiver keeps its turn.
+/// due. As in GoSGD, a push that finds the link busy is dropped. Its receiver keeps its turn if the uplink
+/// is busy. Otherwise only that receiver is slow, and must not hold up the pushes to the others.
 ///
 /// Receiver: on the complete graph, push number t of worker i goes to i + 2^(t mod ⌈log₂M⌉) mod M. On other graphs the
 /// out-neighbors take turns in the order i + 1, i + 2, … mod M, and unreachable ones are skipped. The latter order also
@@ -65,9 +67,19 @@ private:
             return std::nullopt;
         }
         *m_credit -= 1.0;
-        if (worker.workers() < 2 || !worker.linkIsFree()) {
-            return std::nullopt;
+        const std::pair turns(m_hopTurn, m_neighborTurn);
+        const std::optional<int> to = worker.workers() > 1 ? takeTurn(worker) : std::nullopt;
+        if (!to || worker.linkIsFreeTo(*to)) {
+            return to;
         }
+        if (worker.uplinkBusyS() > 0.0) {
+            std::tie(m_hopTurn, m_neighborTurn) = turns;
+        }
+        return std::nullopt;
+    }
+
+    std::optional<int> takeTurn(const Worker& worker)
+    {
         if (worker.topology().isComplete()) {
             const int hop = 1 << (m_hopTurn % exponentialHopCount(worker.workers()));
             ++m_hopTurn;

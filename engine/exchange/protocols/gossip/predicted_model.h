@@ -26,12 +26,11 @@ public:
     void reset(std::span<const float> model);
     /// Returns the model without any prediction.
     [[nodiscard]] std::span<float> sum() { return m_sum; }
+    [[nodiscard]] std::span<const float> sum() const { return m_sum; }
 
     void add(const SparseVector& update);
     /// Moves the slope of \p worker toward its \p update, which counts for so many \p beats.
     void followSlope(int worker, const SparseVector& update, float beats);
-    /// Expects no more updates of \p worker.
-    void forget(int worker) { m_slopes[std::size_t(worker)].clear(); }
     /// Adds \p beats times the predicted update of \p worker to \p model.
     void addPrediction(std::span<float> model, int worker, float beats) const;
 

@@ -583,7 +583,7 @@ private:
         const Header header = headerFromArguments();
         const double weight = m_weight ? weightAt(3, "send") : 0.0;
         countMessage(worker);
-        if (!to || !worker.linkIsFree(std::size_t(m_mostSends))) {
+        if (!to || !worker.linkIsFreeTo(*to, std::size_t(m_mostSends))) {
             // The weight returns only after the hook, so that the rule may subtract it before or after it sends.
             m_unsentWeight += weight;
             lua_pushboolean(lua(), 0);

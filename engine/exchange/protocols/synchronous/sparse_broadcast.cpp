@@ -3,7 +3,6 @@
 #include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
-#include <bit>
 #include <cmath>
 #include <compare>
 #include <map>
@@ -13,18 +12,6 @@
 namespace gossip {
 
 namespace {
-
-/// A multiplicative hash. The rotation keeps two changes of sign from canceling out.
-std::uint32_t checksumOfModel(std::span<const float> x)
-{
-    // This is the usual prime near 2³² divided by the golden ratio (Knuth's multiplicative hashing).
-    constexpr std::uint32_t kMultiplier = 0x9E3779B1U;
-    std::uint32_t checksum = 1;
-    for (const float value : x) {
-        checksum = std::rotl((checksum ^ std::bit_cast<std::uint32_t>(value)) * kMultiplier, 15);
-    }
-    return checksum;
-}
 
 /// Sparse broadcast (after Sattler, Wiedemann, Müller, Samek: "Robust and Communication-Efficient Federated Learning
 /// from Non-IID Data", arXiv 1903.02891, without their server and with several levels instead of one). It is
@@ -36,9 +23,26 @@ std::uint32_t checksumOfModel(std::span<const float> x)
 /// which it belongs. A worker that gets an update for an older version than its own tells the sender, which then
 /// fetches the newer model. The model that contains the most updates prevails, and the progress of the others is lost.
 /// Workers that start from different models agree on one of them in the same way; they do not average them.
+///
+/// With `skip_after_ms`, a worker whose update is that late is left out of the rounds, until it sends something or a
+/// timeout has passed. As in update gossip, the others then clear their momentum and adjust their loss.
 class SparseBroadcast : public Protocol {
 public:
-    using Options = SparseOptions;
+    struct Options : SparseOptions {
+        double skipAfterMs = 0.0;
+
+        void describe(OptionKeys& keys)
+        {
+            SparseOptions::describe(keys);
+            keys.add(skipAfterMs,
+                     {.key = "skip_after_ms",
+                      .maximum = 1e6,
+                      .unit = "ms",
+                      .label = GOSSIP_TEXT("Skip a silent site after"),
+                      .help = GOSSIP_TEXT("The others go on without a worker whose update is this late, until they "
+                                          "hear from it again. With 0, they wait for it in every round.")});
+        }
+    };
     /// Identifies a shared model. Of two different models, the one with the greater version is called newer.
     struct Version {
         std::uint32_t updates = 0;  ///< Number of updates that the model contains.
@@ -73,6 +77,7 @@ public:
     void handle(Worker& worker, const Notice& notice) override;
     void sendState(Worker& worker, int rejoiner) override;
     [[nodiscard]] bool averagesOnlySharedModels(const RunConstants&) const override { return true; }
+    [[nodiscard]] const WorkerSet* presentWorkers() const override { return m_present ? &*m_present : nullptr; }
     [[nodiscard]] ProtocolState state() const override;
     void serialize(Archive& archive) override;
 
@@ -91,6 +96,10 @@ private:
     void beginVersion(Worker& worker, Version version);
     void startIfNew(Worker& worker);
     void onTimeout(Worker& worker);
+    /// Returns true if the rounds send to \p peer and wait for it.
+    [[nodiscard]] bool takesPart(const Worker& worker, int peer) const;
+    void skipSilentWorkers(Worker& worker);
+    void findPresentWorkers(Worker& worker);
 
     void keepUpdate(Worker& worker, const Message& message, Version version);
     /// Returns the update that \p worker has made to the current version, or null if it is not here.
@@ -108,9 +117,11 @@ private:
     /// The updates for this and newer versions, by sender. The worker waits while its own is among them.
     std::map<int, std::map<Version, Update>> m_updates;
     WorkerSet m_sentTo;             ///< This worker, and those to which it has sent its latest update.
-    std::uint32_t m_waitCount = 0;  ///< Distinguishes the current timer from those of earlier waits.
+    std::uint32_t m_waitCount = 0;  ///< The token of the timeout. It is even, and the next is that of skipping.
     int m_timeouts = 0;             ///< The timeouts that have expired in this wait. A resumed run counts them anew.
-    bool m_hasRequested = false;    ///< True if a newer model has been requested since the version last changed.
+    std::map<int, double> m_skippedUntilS;  ///< By worker.
+    std::optional<WorkerSet> m_present;     ///< Set only with `skip_after_ms`.
+    bool m_hasRequested = false;  ///< True if a newer model has been requested since the version last changed.
 };
 
 // --- The algorithm ---
@@ -126,6 +137,9 @@ private:
 void SparseBroadcast::beforeStep(Worker& worker)
 {
     startIfNew(worker);
+    if (m_options.skipAfterMs > 0.0) {
+        findPresentWorkers(worker);
+    }
     // If all residuals had been sent, the model would be s + Σ_j e_j/M. A worker knows only its own term, and adds it
     // so that its gradient takes account of the progress that it has not sent yet. A separate gradient point also lets
     // a newer model be adopted during the step.
@@ -153,10 +167,16 @@ void SparseBroadcast::afterStep(Worker& worker)
     }
     worker.wait();
     continueRound(worker);
-    if (isWaiting(worker) && worker.timeoutS() > 0.0) {
-        ++m_waitCount;
-        m_timeouts = 0;
+    if (!isWaiting(worker)) {
+        return;
+    }
+    m_waitCount += 2;
+    m_timeouts = 0;
+    if (worker.timeoutS() > 0.0) {
         worker.startTimer(worker.timeoutS(), m_waitCount);
+    }
+    if (m_options.skipAfterMs > 0.0) {
+        worker.startTimer(1e-3 * m_options.skipAfterMs, m_waitCount + 1);
     }
 }
 
@@ -170,11 +190,11 @@ void SparseBroadcast::continueRound(Worker& worker)
     // Each worker begins with its successor, so that no downlink gets several updates at once.
     for (int hop = 1; hop < worker.workers(); ++hop) {
         const int peer = (worker.id() + hop) % worker.workers();
-        if (!m_sentTo.contains(peer) && worker.canReach(peer)) {
+        if (!m_sentTo.contains(peer) && takesPart(worker, peer)) {
             m_sentTo.insert(peer);
             send(worker, Kind::update, {.to = peer, .content = MessageContent::encoded, .code = own->code});
         }
-        if (currentUpdateOf(peer) == nullptr && worker.canReach(peer)) {
+        if (currentUpdateOf(peer) == nullptr && takesPart(worker, peer)) {
             isComplete = false;
         }
     }
@@ -247,6 +267,7 @@ bool SparseBroadcast::accepts(const Message& message, std::size_t size) const
 void SparseBroadcast::receive(Worker& worker, Message message)
 {
     startIfNew(worker);
+    m_skippedUntilS.erase(message.from);
     const auto [kind, version] = message.header.as<Header>();
     if (kind == Kind::update && message.rawCode()) {
         keepUpdate(worker, message, version);
@@ -320,10 +341,41 @@ void SparseBroadcast::onTimeout(Worker& worker)
     }
 }
 
+bool SparseBroadcast::takesPart(const Worker& worker, int peer) const
+{
+    const auto skipped = m_skippedUntilS.find(peer);
+    return (skipped == m_skippedUntilS.end() || worker.nowS() >= skipped->second) && worker.canReach(peer);
+}
+
+void SparseBroadcast::skipSilentWorkers(Worker& worker)
+{
+    for (int peer = 0; peer < worker.workers(); ++peer) {
+        if (currentUpdateOf(peer) == nullptr && takesPart(worker, peer)) {
+            m_skippedUntilS[peer] = worker.nowS() + std::max(worker.timeoutS(), kLeastDefaultTimeoutS);
+        }
+    }
+    continueRound(worker);
+}
+
+void SparseBroadcast::findPresentWorkers(Worker& worker)
+{
+    WorkerSet present;
+    for (int id = 0; id < worker.workers(); ++id) {
+        if (id == worker.id() || (!m_skippedUntilS.contains(id) && worker.canReach(id))) {
+            present.insert(id);
+        }
+    }
+    if (std::exchange(m_present, present) != present && worker.optimizer() != nullptr) {
+        worker.optimizer()->reset();
+    }
+}
+
 void SparseBroadcast::handle(Worker& worker, const Notice& notice)
 {
     if (notice.kind == Notice::timer && notice.token == m_waitCount && isWaiting(worker)) {
         onTimeout(worker);
+    } else if (notice.kind == Notice::timer && notice.token == m_waitCount + 1 && isWaiting(worker)) {
+        skipSilentWorkers(worker);
     } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
         m_shared.clear();
         startIfNew(worker);
@@ -333,6 +385,7 @@ void SparseBroadcast::handle(Worker& worker, const Notice& notice)
     } else if (notice.kind == Notice::crashed) {
         std::ranges::fill(m_residual, 0.0F);
         m_updates.clear();
+        m_skippedUntilS.clear();
         m_hasRequested = false;
     }
 }
@@ -358,7 +411,8 @@ void SparseBroadcast::serialize(Archive& archive)
 {
     archive.parameters(m_shared);
     archive.parameters(m_residual);
-    archive(m_version, m_waitCount, m_hasRequested);
+    archive(m_version, m_waitCount, m_hasRequested, m_skippedUntilS);
+    archive.optional(m_present, [&](WorkerSet& present) { present.serialize(archive, archive.replicaCount()); });
     archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
         archive.replica(from);
         archive.map(updates, [&](Version& version, Update& update) {

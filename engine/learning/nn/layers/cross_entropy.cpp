@@ -27,7 +27,8 @@ public:
         float* gradient = frame.at(m_gradient);
         double loss = 0.0;
         for (std::size_t n = 0; n < m_batch; ++n, logits += m_classes, gradient += m_classes) {
-            loss += sampleLoss(logits, gradient, frame.labels[n]);
+            loss += frame.classRatios.empty() ? sampleLoss(logits, gradient, frame.labels[n])
+                                              : adjustedLoss(logits, gradient, frame.labels[n], frame.classRatios);
         }
         frame.loss = loss / double(m_batch);
     }
@@ -55,6 +56,28 @@ private:
         }
         gradient[label] -= float(labelTarget) * sampleWeight;
         return double(weight) * (std::log(sum) - labelTarget * double(logits[label] - largest) - evenTarget * logitSum);
+    }
+
+    /// Like sampleLoss(), with log(ratio) added to each logit. The smoothed part of the target follows the ratios too,
+    /// because it would otherwise raise the logit of a missing class without bound.
+    double adjustedLoss(const float* logits, float* gradient, std::size_t label, std::span<const float> ratios) const
+    {
+        const float largest = *std::max_element(logits, logits + m_classes);
+        double sum = 0.0;
+        double ratioSum = 0.0;
+        for (std::size_t c = 0; c < m_classes; ++c) {
+            gradient[c] = ratios[c] * std::exp(logits[c] - largest);
+            sum += double(gradient[c]);
+            ratioSum += double(ratios[c]);
+        }
+        const auto weight = double(m_weights[label]);
+        double loss = std::log(sum);
+        for (std::size_t c = 0; c < m_classes; ++c) {
+            const double target = m_smoothing * double(ratios[c]) / ratioSum + (c == label ? 1.0 - m_smoothing : 0.0);
+            loss -= target * double(logits[c] - largest + std::log(ratios[c]));
+            gradient[c] = float(weight * (double(gradient[c]) / sum - target) / double(m_batch));
+        }
+        return weight * loss;
     }
 
     MemoryLocation m_logits;

@@ -94,8 +94,7 @@ void TestNetwork::aFullWindowQueuesMessages()
         network.depart(0, 1, 100, 0.0);
     }
     QCOMPARE(network.queuedCount(0, 0.0), 0);
-    QVERIFY(!network.isBackedUp(0, 1, kWindowMessages + 1, 0.0));
-    QVERIFY(network.isBackedUp(0, 1, kWindowMessages, 0.0));
+    QVERIFY(!network.isBackedUp(0, 1, 1, 1.9));  // No message is overdue within a round trip.
 
     network.depart(0, 1, 100, 0.0);
     QCOMPARE(network.queuedCount(0, 1.9), 1);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/gossip/beat_clock.h"
-#include "engine/exchange/protocols/gossip/missed_updates.h"
 
 #include <QtTest>
 
@@ -32,7 +31,7 @@ struct Clocks {
                 if (at(id).finishStep(nowS)) {
                     at(id).finishBeat(id);
                     senders.push_back(id);
-                    waits += int(id == 0 && at(id).isTooFarAhead());
+                    waits += int(id == 0 && at(id).isOverdue(1));
                 }
             }
             for (const int from : senders) {
@@ -54,7 +53,7 @@ struct Clocks {
 
     std::vector<BeatClock> clocks;
     double nowS = 0.0;
-    int waits = 0;  ///< The beats after which worker 0 would have waited.
+    int waits = 0;  ///< The beats after which worker 0 would have missed worker 1.
 };
 
 bool always(int, int, BeatStamp&)
@@ -92,17 +91,17 @@ private Q_SLOTS:
         }
     }
 
-    void aSilentPeerIsAwaitedUntilItIsForgotten()
+    void aSilentPeerIsOverdueUntilItIsHeard()
     {
         Clocks group(3);
         const auto withoutLast = [](int from, int, BeatStamp&) { return from != 2; };
         group.run(20, always);
         group.run(3, withoutLast);
-        QVERIFY(!group.at(0).isTooFarAhead());
+        QVERIFY(!group.at(0).isOverdue(2));
         group.run(2, withoutLast);
-        QVERIFY(group.at(0).isTooFarAhead());
-        group.at(0).forget(2);
-        QVERIFY(!group.at(0).isTooFarAhead());
+        QVERIFY(group.at(0).isOverdue(2));
+        group.at(0).hearThrough(2, 1, group.at(2).stampFor(1, group.nowS), group.nowS);
+        QVERIFY(!group.at(0).isOverdue(2));
     }
 
     void clocksComeTogether()
@@ -123,21 +122,6 @@ private Q_SLOTS:
                 QCOMPARE(std::lround(group.beatsOf(0)), 60L + (ahead == 1 && aheadSteps == 500 ? 0 : aheadSteps));
             }
         }
-    }
-
-    void everyMissingUpdateIsLateOrLost()
-    {
-        MissedUpdates updates;
-        QCOMPARE(updates.add(1), 0U);
-        QCOMPARE(updates.add(5), 0U);
-        QCOMPARE(updates.add(3), 0U);
-        QCOMPARE(updates.lateCount(), 2);
-        QCOMPARE(updates.add(65), 0U);
-        QCOMPARE(updates.add(66), 1U);  // This gives up number 2.
-        QCOMPARE(updates.add(2), 0U);
-        QCOMPARE(updates.lateCount(), 60);
-        QCOMPARE(updates.add(1000), 60U + 933U);
-        QCOMPARE(updates.lateCount(), 0);
     }
 };
 
