@@ -3,6 +3,7 @@
 #include "engine/scenario/scenario_document.h"
 #include "tests/support/multi_node_rig.h"
 #include "tests/support/protocol_rig.h"
+#include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
 #include "tests/support/simulated_rig.h"
 
