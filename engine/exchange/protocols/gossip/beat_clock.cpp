@@ -12,7 +12,7 @@ namespace {
 /// A double still resolves a thousandth of a beat here.
 constexpr double kMaxClock = 1e12;
 /// A worker that is further behind may count as silent [beats].
-constexpr double kLeastAllowedLead = 3.0;
+constexpr double kMinAllowedLead = 3.0;
 constexpr double kShortestBeatS = 1e-7;
 constexpr double kLongestBeatS = 1e6;
 
@@ -166,10 +166,11 @@ double BeatClock::allowedLead(int peer) const
 {
     // A prediction gets worse with every beat, so noticing early is best in a dropout. On a slow link, however, the
     // worker would then also wait for every retransmission.
-    constexpr double kMostBeats = 12.0;
+    constexpr double kMaxAllowedLead = 12.0;
     const Known& known = m_workers[std::size_t(peer)];
-    return m_beatS > 0.0 ? std::min(kLeastAllowedLead + (known.paceS + 8.0 * known.delayS.value) / m_beatS, kMostBeats)
-                         : kMostBeats;
+    return m_beatS > 0.0
+               ? std::min(kMinAllowedLead + (known.paceS + 8.0 * known.delayS.value) / m_beatS, kMaxAllowedLead)
+               : kMaxAllowedLead;
 }
 
 void BeatClock::joinMajority()
@@ -177,7 +178,7 @@ void BeatClock::joinMajority()
     std::vector<double> lags = ofHeardPeers([](const Known& peer) { return *peer.lag; });
     lags.push_back(0.0);
     const double ahead = lowerMedian(std::move(lags));  // Of two equal groups, the one that is ahead prevails.
-    if (ahead >= -kLeastAllowedLead && ahead <= kMaxLead) {
+    if (ahead >= -kMinAllowedLead && ahead <= kMaxLead) {
         return;
     }
     const double shift = std::clamp(m_beats - ahead, 0.0, kMaxClock) - m_beats;

@@ -289,8 +289,8 @@ bool UpdateGossip::isInTouch(const Worker& worker, int peer) const
 
 double UpdateGossip::statusPeriodS() const
 {
-    constexpr double kShortestS = 0.02;
-    return std::max(2.0 * m_clock.beatS(), kShortestS);
+    constexpr double kMinPeriodS = 0.02;
+    return std::max(2.0 * m_clock.beatS(), kMinPeriodS);
 }
 
 double UpdateGossip::answerS(const Worker& worker)
