@@ -72,10 +72,8 @@ Result<void> scenario::migrate(Json& document)
                      {version.dump()});
     }
     // Up to version 5.0, update gossip had this setting for a repair that it no longer needs.
-    if (isStored(document)) {
-        eraseValue(document, "protocol.push_period");
-        eraseValue(document, "protocol_overrides.update-gossip.push_period");
-    }
+    eraseValue(document, "protocol.push_period");
+    eraseValue(document, "protocol_overrides.update-gossip.push_period");
     if (version == 1) {
         keepPartRuleOfVersion1(document);
         if (isStored(document) && findValue(document, "model.backbone") != nullptr) {

@@ -107,6 +107,9 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
         "evaluation": {"every_s": 0, "samples": 500, "goal": 0.8, "metric": "accuracy"},
         "checkpoint": {"every_s": 30}
     })");
+    // A stored run without data spells out few defaults, but has this key of version 5.0.
+    QCOMPARE(toJson(parsed(R"({"workload": "averaging", "protocol": {"id": "update-gossip", "push_period": 20}})")),
+             toJson(parsed(R"({"workload": "averaging", "protocol": {"id": "update-gossip"}})")));
     for (const char* text : {R"({"schema_version": 1})", "{}", R"({"stop": {}, "protocol": {}})"}) {
         // New keys need not be listed above, but a changed default would change the meaning of existing files.
         for (const auto& change : nlohmann::json::diff(expected, nlohmann::json::parse(toJson(parsed(text))))) {
